@@ -48,22 +48,26 @@
     <!-- The version of all modules. A release sets it with -Drevision. -->
     <revision>1.0.0-SNAPSHOT</revision>
     <flatten.origin>remove</flatten.origin>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
+    <!-- For the modules that also run on a Java that we do not choose: that of a Kafka image, or of a Spark cluster. -->
+    <portable.release>17</portable.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <kafka.version>4.4.0</kafka.version>
-    <jackson.version>3.3.0</jackson.version>
-    <jacoco.version>0.8.14</jacoco.version>
-    <mima.version>2.4.39</mima.version>
-    <prometheus.version>1.5.0</prometheus.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <jackson.version>3.3.1</jackson.version>
+    <jacoco.version>0.8.16</jacoco.version>
+    <mima.version>2.4.48</mima.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <netty.version>4.2.22.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.1</archunit.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <!-- AddressSelection objects to 127.0.0.1, which Sunder uses on purpose even if the JVM prefers IPv6. -->
-    <errorprone>-Xplugin:ErrorProne -Xep:AddressSelection:OFF -XepDisableWarningsInGeneratedCode -Xep:ReferenceEquality:ERROR -Xep:MissingCasesInEnumSwitch:ERROR</errorprone>
+    <errorprone.version>2.54.0</errorprone.version>
+    <!-- AddressSelection objects to 127.0.0.1, which Sunder uses on purpose even if the JVM prefers IPv6.
+         InlineFormatString objects to the named text blocks of tests. MixedMutabilityReturnType objects to an early
+         "return List.of()", although callers do not change the collections that they get. -->
+    <errorprone>-Xplugin:ErrorProne -Xep:AddressSelection:OFF -Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF -XepDisableWarningsInGeneratedCode -Xep:ReferenceEquality:ERROR -Xep:MissingCasesInEnumSwitch:ERROR</errorprone>
     <palantir.version>2.103.0</palantir.version>
     <!-- The JUnit tags to run. The default is the first tier; .ci/run and .ci/nightly select others with -Dgroups. -->
     <groups>none() | verify</groups>
@@ -112,7 +116,7 @@
         <!-- Maven's resolver depends on an older version, which has CVE-2025-67030. -->
         <groupId>org.codehaus.plexus</groupId>
         <artifactId>plexus-utils</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.4</version>
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
@@ -208,17 +212,17 @@
       <dependency>
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm</artifactId>
-        <version>9.9</version>
+        <version>9.11.1</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm-tree</artifactId>
-        <version>9.9</version>
+        <version>9.11.1</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm-commons</artifactId>
-        <version>9.9</version>
+        <version>9.11.1</version>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>
@@ -239,7 +243,7 @@
       <dependency>
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
-        <version>1.5.7-28</version>
+        <version>1.6.0-3</version>
       </dependency>
       <dependency>
         <groupId>it.unimi.dsi</groupId>
@@ -274,7 +278,7 @@
       <dependency>
         <groupId>com.samskivert</groupId>
         <artifactId>jmustache</artifactId>
-        <version>1.16</version>
+        <version>1.17</version>
       </dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>
@@ -284,13 +288,13 @@
       <dependency>
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
-        <version>4.53.0</version>
+        <version>4.55.0</version>
       </dependency>
       <!-- Only for its copy of axe.min.js, which checks the accessibility of the HTML pages. -->
       <dependency>
         <groupId>com.deque.html.axe-core</groupId>
         <artifactId>selenium</artifactId>
-        <version>4.11.1</version>
+        <version>4.14.1</version>
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
@@ -341,12 +345,12 @@
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.20.0</version>
+        <version>3.22.0</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.20.0</version>
+        <version>2.22.0</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>
@@ -382,7 +386,7 @@
       <dependency>
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
-        <version>4.3.0</version>
+        <version>4.4.1</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -667,7 +671,7 @@
           <plugin>
             <groupId>org.sonatype.central</groupId>
             <artifactId>central-publishing-maven-plugin</artifactId>
-            <version>0.9.0</version>
+            <version>0.12.0</version>
             <configuration>
               <deploymentName>Sunder ${project.version}</deploymentName>
               <excludeArtifacts>
@@ -697,7 +701,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <phase>verify</phase>
@@ -728,7 +732,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -744,7 +748,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <systemPropertyVariables>
               <sunder.home>${maven.multiModuleProjectDirectory}</sunder.home>
@@ -823,22 +827,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -864,13 +868,36 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
       <!-- Writes the version into the POMs that are installed or deployed. The launcher's build ends before this phase. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <pomElements>

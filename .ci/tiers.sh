@@ -2,7 +2,7 @@
 # Functions shared by .ci/run and .ci/nightly.
 #
 # A missing tool is a failure, so that a skipped test is never mistaken for a passed one. SUNDER_CI_SKIP lists the tools that
-# may be missing, separated by commas: docker, podman, toxiproxy, kcat, faketime, browser, shells, clients, gradle, jdk25,
+# may be missing, separated by commas: docker, podman, toxiproxy, kcat, faketime, browser, shells, clients, gradle,
 # actionlint, postgres, mkdocs.
 skipped=()
 
@@ -24,7 +24,6 @@ need() {
         case $tool in
             toxiproxy) path=${SUNDER_TOXIPROXY:-$(.ci/toxiproxy)} && export SUNDER_TOXIPROXY=$path ;;
             clients) path=$(.ci/clients) && export SUNDER_CLIENTS=$path KFAKE=$path/bin/kfake ;;
-            jdk25) path=$(.ci/simulation-jdk) && export SUNDER_SIMULATION_JDK=$path ;;
             gradle | actionlint) path=$(".ci/$tool") && PATH=$PATH:$(dirname "$path") ;;
             *) .ci/install "$tool" ;;
         esac || skip "$tool"

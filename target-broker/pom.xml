@@ -11,6 +11,11 @@
   <artifactId>sunder-target-broker</artifactId>
   <name>Sunder :: built-in broker</name>
   <description>A Kafka-wire-compatible broker with planted defects</description>
+
+  <properties>
+    <maven.compiler.release>${portable.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>

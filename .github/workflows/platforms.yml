@@ -24,7 +24,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: 17}
+        with: {distribution: temurin, java-version: 25}
       - if: runner.os == 'macOS'
         run: |
           brew install colima docker

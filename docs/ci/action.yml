@@ -1,5 +1,5 @@
 name: Sunder
-description: Runs the scenarios in your repository, or a hunt, continues from the previous night, and uploads the results. Needs Java 17 or later, and Linux or a container engine.
+description: Runs the scenarios in your repository, or a hunt, continues from the previous night, and uploads the results. Needs JDK 25, Maven 3.10, and Linux or a container engine.
 inputs:
   command:
     description: run (your scenarios) or hunt

@@ -27,10 +27,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last version is the default. With a JDK 25, simulation needs no container.
-          java-version: |
-            25
-            17
+          java-version: 25
       # Known findings do not fail the job: those of your sunder-baseline.yaml or, without one, those of Kafka's releases.
       - uses: ./sunder-source/docs/ci
         with:

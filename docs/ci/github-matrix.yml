@@ -36,7 +36,7 @@ jobs:
           path: sunder-source
           persist-credentials: false
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: "25\n17", cache: maven} # the last is the default; simulation needs 25
+        with: {distribution: temurin, java-version: 25, cache: maven}
       # Brokers of a target file need user namespaces, which Ubuntu 24.04 forbids by default. Only a disposable runner is changed.
       - if: runner.environment == 'github-hosted'
         run: unshare -rm true || sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || echo "::warning::User namespaces are not available"
@@ -70,7 +70,7 @@ jobs:
           path: sunder-source
           persist-credentials: false
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: 17, cache: maven}
+        with: {distribution: temurin, java-version: 25, cache: maven}
       - uses: actions/download-artifact@v7
         with: {pattern: "shard-*", path: shards, merge-multiple: true}
       # A pending comparison with the reference is only a warning. The next night continues it.

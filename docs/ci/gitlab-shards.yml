@@ -2,7 +2,7 @@
 variables:
   # Set SUNDER_REPOSITORY, the Git URL of Sunder, and SUNDER_REF, a tag or a commit, as variables of the project.
   # With Sunder's own image, set SUNDER_FOLDER to /opt/sunder instead; nothing is then fetched or built.
-  SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-25 # simulation needs a JDK 25
+  SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-25
   SUNDER_FOLDER: sunder-source
   # Add --target to test every scenario on one build. For a hunt, see docs/reference/campaigns.md.
   WORK: run scenarios/ --trust --seeds ${CI_PIPELINE_IID}001..${CI_PIPELINE_IID}100

@@ -2,7 +2,7 @@
 #   docker build -t sunder/sunder .
 #   docker build -t sunder/target-broker --target broker .
 
-# Debian or Ubuntu with Java 17 or later. Simulation needs a JDK 25; without one, hunts run on processes.
+# Debian or Ubuntu with Java 25. On a later Java, simulation is not available and hunts run on processes.
 ARG BASE=eclipse-temurin:25-jdk
 
 FROM $BASE AS broker

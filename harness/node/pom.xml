@@ -13,6 +13,10 @@
   <name>Sunder :: node</name>
   <description>The code that runs in a broker's JVM</description>
 
+  <properties>
+    <maven.compiler.release>${portable.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <!-- Brokers have these libraries, in their own version. -->
     <dependency>

@@ -13,6 +13,10 @@
   <name>Sunder :: proxy</name>
   <description>The link engine: a proxy with Toxiproxy's API that also captures and changes Kafka's messages</description>
 
+  <properties>
+    <maven.compiler.release>${portable.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <!-- These jars are copied into the engine's containers. It neither checks histories nor decompresses records. -->
     <dependency>

@@ -13,6 +13,10 @@
   <name>Sunder :: Spark</name>
   <description>Checks histories on Apache Spark</description>
 
+  <properties>
+    <maven.compiler.release>${portable.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.sunder</groupId>
@@ -48,7 +52,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <goals>

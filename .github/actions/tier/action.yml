@@ -1,5 +1,5 @@
 name: Run a test tier
-description: Installs the JDKs and actionlint, and runs a script of .ci as root, so that it can install its other tools.
+description: Installs Java, Python and actionlint, and runs a script of .ci as root, so that it can install its other tools.
 inputs:
   command:
     description: The script and its arguments.
@@ -10,10 +10,10 @@ runs:
     - uses: actions/setup-java@v5
       with:
         distribution: temurin
-        # The last version is the default. The simulator needs the first.
-        java-version: |
-          25
-          17
+        java-version: 25
+    - uses: actions/setup-python@v6
+      with:
+        python-version: "3.15"
     - shell: bash
       run: |
         GOBIN=$RUNNER_TEMP/bin go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12

@@ -46,7 +46,7 @@ class DeltaDebuggingTest {
         assertTrue(hasTwoThatAddUp(least));
         for (Integer one : least) {
             List<Integer> without = new ArrayList<>(least);
-            without.remove(one);
+            without.remove(/* element */ one);
             assertFalse(hasTwoThatAddUp(without), least + " without " + one);
         }
     }

@@ -129,7 +129,7 @@ public final class NodeConnection implements AutoCloseable {
 
     /** Closes a connection and fails its in-flight requests. The next request reconnects. */
     private void disconnect(Channel channel, String reason) {
-        if (connection.filter(c -> c.channel() == channel).isEmpty()) {
+        if (connection.filter(c -> c.channel().equals(channel)).isEmpty()) {
             return;
         }
         connection = Optional.empty();

@@ -88,7 +88,7 @@ class SettingValues {
     private Optional<String> nearestUsedKey(String typed) {
         return usedKeys.stream()
                 .filter(key -> editDistance(typed, key) <= MAX_EDIT_DISTANCE)
-                .min(Comparator.comparing((String key) -> editDistance(typed, key))
+                .min(Comparator.comparingInt((String key) -> editDistance(typed, key))
                         .thenComparing(key -> key));
     }
 

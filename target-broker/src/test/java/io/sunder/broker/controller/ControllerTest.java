@@ -248,7 +248,9 @@ class ControllerTest {
 
     @Test
     void replayingTheLogRestoresTheState() {
-        aReplicaThatLeavesAnIsrBelowTheMinimumStaysEligible();
+        keep(controller.fence(3));
+        keep(controller.fence(2));
+        keep(controller.fence(1));
         Controller again = new Controller(SETTINGS, Behaviour.correct(), log, 50);
         assertEquals(controller.image().partitions(), again.image().partitions());
         assertEquals(controller.image().brokers(), again.image().brokers());

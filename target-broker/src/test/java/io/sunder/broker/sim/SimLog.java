@@ -165,8 +165,8 @@ final class SimLog implements ReplicaLog {
         while (!batches.isEmpty() && batches.get(batches.size() - 1).nextOffset() > offset) {
             Batch last = batches.remove(batches.size() - 1);
             for (int i = 0; i < last.values().size(); i++) {
-                values.remove(values.size() - 1);
-                recordEpochs.remove(recordEpochs.size() - 1);
+                values.remove(/* index */ values.size() - 1);
+                recordEpochs.remove(/* index */ recordEpochs.size() - 1);
             }
             truncations++;
         }

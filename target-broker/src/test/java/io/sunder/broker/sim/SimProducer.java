@@ -72,7 +72,7 @@ final class SimProducer {
                 ",\"producer\":" + client.id() + (settings.mixedAcks() ? ",\"acks\":\"" + acks.json() + "\"" : "");
         for (int left = 1 + random.nextInt(MAX_BATCH_RECORDS); left > 0; left--) {
             int value = history.newValue();
-            int process = idleProcesses.isEmpty() ? history.newProcess() : idleProcesses.remove(0);
+            int process = idleProcesses.isEmpty() ? history.newProcess() : idleProcesses.remove(/* index */ 0);
             batch.values().add(value);
             batch.processes().add(process);
             history.operation(process, EventType.INVOKE, "send", send(Integer.toString(value)), fields);

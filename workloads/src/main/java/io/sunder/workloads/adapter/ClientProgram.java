@@ -117,7 +117,7 @@ final class ClientProgram {
             return pending.result();
         }
         // Start the timer first: if the program does not read its input, the write blocks until the program is killed.
-        var unused = pending.result()
+        var _ = pending.result()
                 .copy()
                 .orTimeout(timeout.plus(gracePeriod).toMillis(), TimeUnit.MILLISECONDS)
                 .whenComplete((response, error) -> {

@@ -116,7 +116,7 @@ public record Application(
             commands.put(setting, command);
             return command;
         };
-        Application unused = replacing(collect, UnaryOperator.identity());
+        var _ = replacing(collect, UnaryOperator.identity());
         return commands;
     }
 

@@ -100,7 +100,7 @@ public final class ClientProgress {
 
     /** Returns the reader that all members of a group share. */
     Client group(String name, List<String> partitions) {
-        return groups.computeIfAbsent(name, unused -> reader("group " + name, partitions));
+        return groups.computeIfAbsent(name, _ -> reader("group " + name, partitions));
     }
 
     private Client register(Client client) {

@@ -118,7 +118,7 @@ final class GroupMembership implements ConsumerRebalanceListener {
             List<ConsumerRecord<byte[], byte[]>> messages = received.records(partition);
             Delivered known = delivered.get(partition);
             long from = known == null ? messages.get(0).offset() : known.from();
-            ConsumerRecord<byte[], byte[]> last = messages.get(messages.size() - 1);
+            ConsumerRecord<byte[], byte[]> last = messages.getLast();
             delivered.put(partition, new Delivered(from, last.offset() + 1, last.leaderEpoch()));
         }
     }

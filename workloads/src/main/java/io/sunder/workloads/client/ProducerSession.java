@@ -12,7 +12,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -138,7 +137,7 @@ public final class ProducerSession {
         recording.invokeSend(process, partition, value, info, key, lateNanos);
         try {
             // The callback receives the same result as the future.
-            Future<RecordMetadata> unused = producer.send(message, send);
+            var _ = producer.send(message, send);
             return send.isQueued();
         } catch (InterruptException e) {
             send.fail(e);

@@ -116,7 +116,7 @@ final class Translator {
             Arrays.setAll(arguments, i -> inverse.translate(given[i], method.getParameterTypes()[i]));
             Method namesake = methods.computeIfAbsent(
                     method,
-                    unused -> accepting(
+                    _ -> accepting(
                             Stream.of(sourceClass(method.getDeclaringClass()).getMethods())
                                     .filter(candidate -> candidate.getName().equals(method.getName())),
                             method,
@@ -149,18 +149,25 @@ final class Translator {
     }
 
     private @Nullable Object translate(@Nullable Object value) {
-        if (value instanceof Throwable error) {
-            return exception(error);
-        } else if (value instanceof Optional<?> optional) {
-            return optional.map(this::translate);
-        } else if (value instanceof Map<?, ?> map) {
-            Map<Object, Object> copy = new LinkedHashMap<>();
-            map.forEach((key, entry) -> copy.put(translate(key), translate(entry)));
-            return copy;
-        } else if (value instanceof Collection<?> elements) {
-            return value instanceof Set ? new LinkedHashSet<>(elements(elements)) : elements(elements);
+        switch (value) {
+            case Throwable error -> {
+                return exception(error);
+            }
+            case Optional<?> optional -> {
+                return optional.map(this::translate);
+            }
+            case Map<?, ?> map -> {
+                Map<Object, Object> copy = new LinkedHashMap<>();
+                map.forEach((key, entry) -> copy.put(translate(key), translate(entry)));
+                return copy;
+            }
+            case Collection<?> elements -> {
+                return value instanceof Set ? new LinkedHashSet<>(elements(elements)) : elements(elements);
+            }
+            default -> {
+                return value == null || !isKafka(value.getClass()) ? value : copy(value);
+            }
         }
-        return value == null || !isKafka(value.getClass()) ? value : copy(value);
     }
 
     private List<Object> elements(Iterable<?> source) {

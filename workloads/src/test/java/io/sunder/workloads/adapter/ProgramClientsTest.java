@@ -149,7 +149,7 @@ class ProgramClientsTest {
                     assertTrue(session.start());
                     session.transact(new TransactionSession.Plan(List.of(0), 5, Ending.COMMIT, 0), () -> true);
                 });
-        assertEquals(end, events.get(events.size() - 1));
+        assertEquals(end, events.getLast());
     }
 
     private interface Use {

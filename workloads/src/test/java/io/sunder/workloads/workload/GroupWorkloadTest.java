@@ -88,7 +88,7 @@ class GroupWorkloadTest {
         @Override
         public synchronized Map<TopicPartition, OffsetAndMetadata> committed(
                 Set<TopicPartition> partitions, Duration timeout) {
-            return commits.isEmpty() ? Map.of() : Map.of(ORDERS, commits.get(commits.size() - 1));
+            return commits.isEmpty() ? Map.of() : Map.of(ORDERS, commits.getLast());
         }
 
         @Override

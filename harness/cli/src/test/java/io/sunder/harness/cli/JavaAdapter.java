@@ -71,7 +71,7 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
         byte[] key = request.has("record-key") ? request.path("record-key").binaryValue() : null;
         byte[] value = request.path("value").binaryValue();
         Thread caller = Thread.currentThread();
-        var unused = producer().send(new ProducerRecord<>(to.topic(), to.partition(), key, value), (result, error) -> {
+        var _ = producer().send(new ProducerRecord<>(to.topic(), to.partition(), key, value), (result, error) -> {
             if (error == null) {
                 respond(request, Map.of("offset", result.offset()));
             } else {

@@ -42,7 +42,7 @@ final class MessageSchemas {
      */
     static List<Definition> newerIn(List<Path> jars, String build) {
         return BY_BUILD.computeIfAbsent(
-                build, unused -> ClusterException.wrapIo("the target's schemas cannot be read", () -> read(jars)));
+                build, _ -> ClusterException.wrapIo("the target's schemas cannot be read", () -> read(jars)));
     }
 
     private static List<Definition> read(List<Path> jars) throws IOException {

@@ -159,6 +159,7 @@ public abstract class ClusterNode {
     }
 
     /** Starts the node on its existing data and returns once the process is running. Has no effect on a live node. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // the launch runs in this thread, which holds the lock
     public final synchronized void start() {
         if (isAlive()) {
             return;

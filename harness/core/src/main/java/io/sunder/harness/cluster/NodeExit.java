@@ -102,7 +102,7 @@ public record NodeExit(ExitCause cause, OptionalInt status, Optional<String> exc
                 .filter(line -> EXCEPTION.matcher(line).find())
                 .toList();
         String first = trace.isEmpty() ? "" : TRACE_SEPARATOR + abbreviate(trace.get(0));
-        String root = trace.size() < 2 ? "" : TRACE_SEPARATOR + abbreviate(trace.get(trace.size() - 1));
+        String root = trace.size() < 2 ? "" : TRACE_SEPARATOR + abbreviate(trace.getLast());
         return Optional.of(abbreviate(lines.get(error)) + first + root);
     }
 

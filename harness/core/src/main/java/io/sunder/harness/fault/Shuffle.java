@@ -5,16 +5,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Shuffles with the random numbers of a run, which {@link Collections#shuffle} accepts only from Java 21 on. */
+/** Shuffles with the random numbers of a run. */
 public final class Shuffle {
     private Shuffle() {}
 
     /** Returns a shuffled copy. */
     public static <T> List<T> of(List<T> items, RandomGenerator random) {
         List<T> order = new ArrayList<>(items);
-        for (int i = order.size() - 1; i > 0; i--) {
-            Collections.swap(order, i, random.nextInt(i + 1));
-        }
+        Collections.shuffle(order, random);
         return order;
     }
 }

@@ -115,7 +115,7 @@ public final class ToxiproxyProcess implements Closeable {
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         // Stop the watcher when the program exits.
-        var unused = process.onExit().thenAccept(ToxiproxyProcess::closePipe);
+        var _ = process.onExit().thenAccept(ToxiproxyProcess::closePipe);
         return process;
     }
 

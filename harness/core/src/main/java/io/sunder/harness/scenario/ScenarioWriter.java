@@ -86,16 +86,22 @@ public final class ScenarioWriter {
 
     /** Renames the partitions in all scalars, in which they occur as words, as in {@code leader(orders-0)}. */
     private static Object renamed(Object value, Map<String, String> partitions) {
-        if (value instanceof Map<?, ?> mapping) {
-            Map<Object, Object> copy = new LinkedHashMap<>();
-            mapping.forEach((key, inner) -> copy.put(renamed(key, partitions), renamed(inner, partitions)));
-            return copy;
-        } else if (value instanceof List<?> list) {
-            return list.stream().map(item -> renamed(item, partitions)).toList();
-        } else if (value instanceof String text) {
-            return WORD.matcher(text).replaceAll(word -> partitions.getOrDefault(word.group(), word.group()));
+        switch (value) {
+            case Map<?, ?> mapping -> {
+                Map<Object, Object> copy = new LinkedHashMap<>();
+                mapping.forEach((key, inner) -> copy.put(renamed(key, partitions), renamed(inner, partitions)));
+                return copy;
+            }
+            case List<?> list -> {
+                return list.stream().map(item -> renamed(item, partitions)).toList();
+            }
+            case String text -> {
+                return WORD.matcher(text).replaceAll(word -> partitions.getOrDefault(word.group(), word.group()));
+            }
+            default -> {
+                return value;
+            }
         }
-        return value;
     }
 
     private static List<Map<String, Object>> faults(Scenario scenario) {

@@ -47,7 +47,7 @@ final class FetchTap implements AutoCloseable {
 
     FetchTap(InetSocketAddress leader) throws IOException {
         // Each thread exits with an exception when one of its sockets is closed.
-        var unused = threads.submit(() -> {
+        var _ = threads.submit(() -> {
             while (!server.isClosed()) {
                 Socket follower = server.accept();
                 var unusedToo = threads.submit(() -> relay(follower, leader));

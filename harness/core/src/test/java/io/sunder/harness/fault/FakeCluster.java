@@ -114,7 +114,7 @@ public class FakeCluster extends BrokerCluster {
 
     @Override
     public ClusterNode node(int id) {
-        return fakeNodes.computeIfAbsent(id, unused -> {
+        return fakeNodes.computeIfAbsent(id, _ -> {
             FakeNode node = newNode(id);
             node.start();
             return node;

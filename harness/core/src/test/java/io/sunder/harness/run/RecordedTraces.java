@@ -33,7 +33,7 @@ public final class RecordedTraces {
         assertThat(summary.status()).as(summary.describe()).isEqualTo(TraceSummary.Status.COMPLETE);
         assertThat(entries.stream().filter(TraceGap.class::isInstance)).isEmpty();
         assertThat(entries.stream().map(TraceEntry::timeNanos).toList()).isSorted();
-        assertThat(entries.get(entries.size() - 1).eventsBefore()).isPositive();
+        assertThat(entries.getLast().eventsBefore()).isPositive();
 
         Set<String> apis = new TreeSet<>();
         Set<Long> produced = new HashSet<>();

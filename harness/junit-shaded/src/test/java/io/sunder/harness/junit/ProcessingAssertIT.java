@@ -29,7 +29,7 @@ class ProcessingAssertIT {
     void aLaterStageMustHaveCommittedToo(Cluster cluster, Run run) {
         Map<String, Object> address = Map.of("bootstrap.servers", cluster.bootstrapServers());
         try (var producer = new KafkaProducer<>(address, new StringSerializer(), new StringSerializer())) {
-            var unused = producer.send(new ProducerRecord<>("in", "order"));
+            var _ = producer.send(new ProducerRecord<>("in", "order"));
             relay(cluster, producer, "first", "in", "middle", true);
             relay(cluster, producer, "second", "middle", "out", false);
 
@@ -71,7 +71,7 @@ class ProcessingAssertIT {
     }
 
     private static void send(KafkaProducer<String, String> producer, String topic, String value) {
-        var unused = producer.send(new ProducerRecord<>(topic, 0, null, value));
+        var _ = producer.send(new ProducerRecord<>(topic, 0, null, value));
         producer.flush();
     }
 
@@ -98,7 +98,7 @@ class ProcessingAssertIT {
                     .pollInSameThread()
                     .until(() -> consumer.poll(Duration.ofMillis(100)), records -> !records.isEmpty());
             for (var record : batch) {
-                var unused = producer.send(new ProducerRecord<>(to, record.value()));
+                var _ = producer.send(new ProducerRecord<>(to, record.value()));
             }
             producer.flush();
             if (commits) {

@@ -51,7 +51,7 @@ final class Wait {
     }
 
     private String last() {
-        return sightings.get(sightings.size() - 1).state();
+        return sightings.getLast().state();
     }
 
     /** Returns the lines that describe a timeout: the goal and the last state, and then the states in their order. */

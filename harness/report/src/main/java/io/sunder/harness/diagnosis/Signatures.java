@@ -200,6 +200,6 @@ public final class Signatures {
     }
 
     private void add(Signature signature, long count, String subject) {
-        counts.computeIfAbsent(signature, unused -> new HashMap<>()).merge(subject, count, Long::sum);
+        counts.computeIfAbsent(signature, _ -> new HashMap<>()).merge(subject, count, Long::sum);
     }
 }

@@ -177,7 +177,7 @@ final class StallErrors {
                     if (logged.nanos() <= toNanos) {
                         String form = logged.type()
                                 + VARIABLE.matcher(logged.message()).replaceAll("");
-                        alike.computeIfAbsent(form, unused -> new ArrayList<>()).add(logged);
+                        alike.computeIfAbsent(form, _ -> new ArrayList<>()).add(logged);
                     }
                 });
             }
@@ -257,8 +257,8 @@ final class StallErrors {
             sinceSuccess.remove(requester);
         } else {
             sinceSuccess
-                    .computeIfAbsent(requester, unused -> new HashMap<>())
-                    .computeIfAbsent(error, unused -> new Tally(api + " failed with " + error))
+                    .computeIfAbsent(requester, _ -> new HashMap<>())
+                    .computeIfAbsent(error, _ -> new Tally(api + " failed with " + error))
                     .add("node " + response.from(), response.timeNanos());
         }
     }

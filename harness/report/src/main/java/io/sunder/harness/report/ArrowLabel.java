@@ -55,79 +55,78 @@ record ArrowLabel(String partition, String text, Tone tone) {
 
     /** Labels the fields of a message that concern no single partition. The text is empty if none is of interest. */
     static ArrowLabel of(MessageBody body) {
-        if (body instanceof ProduceApi.Request request) {
-            return plain("", "acks=" + (request.acks() < 0 ? "all" : request.acks()));
-        } else if (body instanceof ProduceApi.Response response) {
-            return plain("", throttle(response.throttleMs()));
-        } else if (body instanceof FetchApi.Response response) {
-            return result("", response.error(), throttle(response.throttleMs()), Tone.PLAIN);
-        } else if (body instanceof AlterPartitionApi.Response response) {
-            return result("", response.error(), "", Tone.PLAIN);
-        } else if (body instanceof BrokerApi.HeartbeatRequest request) {
-            String wish = request.wantShutDown() ? "wants to shut down" : "";
-            return plain("", join(field("metadata offset", request.metadataOffset()), wish));
-        } else if (body instanceof BrokerApi.HeartbeatResponse response) {
-            String state = response.fenced() ? "fenced" : "not fenced";
-            return result("", response.error(), response.shouldShutDown() ? "may shut down" : state, Tone.PLAIN);
-        } else if (body instanceof BrokerApi.RegistrationRequest request) {
-            return plain("", field("previous broker epoch", request.previousBrokerEpoch()));
-        } else if (body instanceof BrokerApi.RegistrationResponse response) {
-            return result("", response.error(), field("broker epoch", response.brokerEpoch()), Tone.PLAIN);
-        } else if (body instanceof TransactionApi.Request request) {
-            return plain(
-                    "", request.transactions().stream().map(ArrowLabel::step).collect(Collectors.joining("; ")));
-        } else if (body instanceof TransactionApi.Response response) {
-            return result("", response.error(), producer(response.producerId(), response.producerEpoch()), Tone.PLAIN);
-        } else if (body instanceof GroupApi.Request request) {
-            return plain("", join(request.group(), field("generation", request.generation())));
-        } else if (body instanceof GroupApi.Response || body instanceof ShareFetchApi.Response) {
-            return result("", body.error(), "", Tone.PLAIN);
-        }
-        return plain("", "");
+        return switch (body) {
+            case ProduceApi.Request request -> plain("", "acks=" + (request.acks() < 0 ? "all" : request.acks()));
+            case ProduceApi.Response response -> plain("", throttle(response.throttleMs()));
+            case FetchApi.Response response ->
+                result("", response.error(), throttle(response.throttleMs()), Tone.PLAIN);
+            case AlterPartitionApi.Response response -> result("", response.error(), "", Tone.PLAIN);
+            case BrokerApi.HeartbeatRequest request -> {
+                String wish = request.wantShutDown() ? "wants to shut down" : "";
+                yield plain("", join(field("metadata offset", request.metadataOffset()), wish));
+            }
+            case BrokerApi.HeartbeatResponse response -> {
+                String state = response.fenced() ? "fenced" : "not fenced";
+                yield result("", response.error(), response.shouldShutDown() ? "may shut down" : state, Tone.PLAIN);
+            }
+            case BrokerApi.RegistrationRequest request ->
+                plain("", field("previous broker epoch", request.previousBrokerEpoch()));
+            case BrokerApi.RegistrationResponse response ->
+                result("", response.error(), field("broker epoch", response.brokerEpoch()), Tone.PLAIN);
+            case TransactionApi.Request request ->
+                plain("", request.transactions().stream().map(ArrowLabel::step).collect(Collectors.joining("; ")));
+            case TransactionApi.Response response ->
+                result("", response.error(), producer(response.producerId(), response.producerEpoch()), Tone.PLAIN);
+            case GroupApi.Request request ->
+                plain("", join(request.group(), field("generation", request.generation())));
+            case GroupApi.Response _, ShareFetchApi.Response _ -> result("", body.error(), "", Tone.PLAIN);
+            default -> plain("", "");
+        };
     }
 
     /** Labels the part of a message that concerns one partition. */
     static ArrowLabel of(MessageBody.Part part, PairedMessage message) {
         String name = part.partition();
-        if (part instanceof ProduceApi.Records records) {
-            long sequence =
-                    records.batches().isEmpty() ? -1 : records.batches().get(0).baseSequence();
-            return plain(name, join(count(records(records.batches())), field("sequence", sequence)));
-        } else if (part instanceof ProduceApi.Result result) {
-            long last = result.baseOffset() + Math.max(1, produced(message, name)) - 1;
-            return result(name, result.error(), offsets(result.baseOffset(), last) + " acknowledged", Tone.PLAIN);
-        } else if (part instanceof FetchApi.Position position) {
-            String last = position.lastFetchedEpoch() == position.currentLeaderEpoch()
-                    ? ""
-                    : field("last fetched epoch", position.lastFetchedEpoch());
-            return plain(name, join(offset(position.fetchOffset(), position.currentLeaderEpoch()), last));
-        } else if (part instanceof FetchApi.Result result) {
-            return fetched(result);
-        } else if (part instanceof ListOffsetsApi.Query query) {
-            String wanted = query.timestamp() == ListOffsetsApi.EARLIEST ? "start offset" : "by timestamp";
-            wanted = query.timestamp() == ListOffsetsApi.LATEST ? "end offset" : wanted;
-            return plain(name, join(wanted, field("epoch", query.currentLeaderEpoch())));
-        } else if (part instanceof ListOffsetsApi.Result result) {
-            return result(name, result.error(), offset(result.offset(), result.leaderEpoch()), Tone.PLAIN);
-        } else if (part instanceof EpochEndApi.Query query) {
-            return plain(name, "end of epoch " + query.leaderEpoch());
-        } else if (part instanceof EpochEndApi.Result result) {
-            Tone tone = message.message().toNode() < 0 ? Tone.PLAIN : Tone.KEY;
-            return result(name, result.error(), epochEnd(result.leaderEpoch(), result.endOffset()), tone);
-        } else if (part instanceof AlterPartitionApi.Proposal proposal) {
-            return new ArrowLabel(name, "ISR " + ids(proposal.isr()) + ", epoch " + proposal.leaderEpoch(), Tone.KEY);
-        } else if (part instanceof AlterPartitionApi.Result result) {
-            return result(name, result.error(), "ISR " + ids(result.isr()) + " accepted", Tone.KEY);
-        } else if (part instanceof ShareFetchApi.Result result) {
-            return result(name, result.error(), EntryText.acquired(result), Tone.PLAIN);
-        } else if (part instanceof GroupApi.Offset offset) {
-            return plain(name, offset(offset.offset(), offset.leaderEpoch()));
-        } else if (part instanceof GroupApi.Result result) {
-            return result(name, result.error(), field("offset", result.offset()), Tone.PLAIN);
-        } else if (part instanceof TransactionApi.Result result) {
-            return result(name, result.error(), "", Tone.PLAIN);
-        }
-        return plain(name, "");
+        return switch (part) {
+            case ProduceApi.Records records -> {
+                long sequence = records.batches().isEmpty()
+                        ? -1
+                        : records.batches().get(0).baseSequence();
+                yield plain(name, join(count(records(records.batches())), field("sequence", sequence)));
+            }
+            case ProduceApi.Result result -> {
+                long last = result.baseOffset() + Math.max(1, produced(message, name)) - 1;
+                yield result(name, result.error(), offsets(result.baseOffset(), last) + " acknowledged", Tone.PLAIN);
+            }
+            case FetchApi.Position position -> {
+                String last = position.lastFetchedEpoch() == position.currentLeaderEpoch()
+                        ? ""
+                        : field("last fetched epoch", position.lastFetchedEpoch());
+                yield plain(name, join(offset(position.fetchOffset(), position.currentLeaderEpoch()), last));
+            }
+            case FetchApi.Result result -> fetched(result);
+            case ListOffsetsApi.Query query -> {
+                String wanted = query.timestamp() == ListOffsetsApi.EARLIEST ? "start offset" : "by timestamp";
+                wanted = query.timestamp() == ListOffsetsApi.LATEST ? "end offset" : wanted;
+                yield plain(name, join(wanted, field("epoch", query.currentLeaderEpoch())));
+            }
+            case ListOffsetsApi.Result result ->
+                result(name, result.error(), offset(result.offset(), result.leaderEpoch()), Tone.PLAIN);
+            case EpochEndApi.Query query -> plain(name, "end of epoch " + query.leaderEpoch());
+            case EpochEndApi.Result result -> {
+                Tone tone = message.message().toNode() < 0 ? Tone.PLAIN : Tone.KEY;
+                yield result(name, result.error(), epochEnd(result.leaderEpoch(), result.endOffset()), tone);
+            }
+            case AlterPartitionApi.Proposal proposal ->
+                new ArrowLabel(name, "ISR " + ids(proposal.isr()) + ", epoch " + proposal.leaderEpoch(), Tone.KEY);
+            case AlterPartitionApi.Result result ->
+                result(name, result.error(), "ISR " + ids(result.isr()) + " accepted", Tone.KEY);
+            case ShareFetchApi.Result result -> result(name, result.error(), EntryText.acquired(result), Tone.PLAIN);
+            case GroupApi.Offset offset -> plain(name, offset(offset.offset(), offset.leaderEpoch()));
+            case GroupApi.Result result -> result(name, result.error(), field("offset", result.offset()), Tone.PLAIN);
+            case TransactionApi.Result result -> result(name, result.error(), "", Tone.PLAIN);
+            default -> plain(name, "");
+        };
     }
 
     /** Labels a record of the metadata log. */
@@ -186,7 +185,7 @@ record ArrowLabel(String partition, String text, Tone tone) {
             return new ArrowLabel(name, join("no records", marks), Tone.EMPTY);
         }
         TracedBatch first = result.batches().get(0);
-        TracedBatch last = result.batches().get(result.batches().size() - 1);
+        TracedBatch last = result.batches().getLast();
         String epochs = first.leaderEpoch() == last.leaderEpoch()
                 ? " of epoch " + first.leaderEpoch()
                 : " of epochs " + first.leaderEpoch() + "-" + last.leaderEpoch();

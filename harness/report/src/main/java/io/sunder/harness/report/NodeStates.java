@@ -151,7 +151,7 @@ final class NodeStates {
             String state =
                     (paused ? NodeState.PAUSED : change.getValue()).name().toLowerCase(Locale.ROOT);
             if (!periods.isEmpty()) {
-                NodePeriod last = periods.get(periods.size() - 1);
+                NodePeriod last = periods.getLast();
                 if (last.state.equals(state)) {
                     continue;
                 }

@@ -146,7 +146,7 @@ final class PartitionFollowers {
             var batches = result.map(FetchApi.Result::batches).orElse(List.of());
             long endOffset = batches.isEmpty()
                     ? position.fetchOffset()
-                    : batches.get(batches.size() - 1).lastOffset() + 1;
+                    : batches.getLast().lastOffset() + 1;
             int bytes = result.map(FetchApi.Result::bytes).orElse(0);
             result.ifPresent(present -> follower.highWatermark = present.highWatermark());
             served(request.message(), Math.max(endOffset, follower.highWatermark), now);

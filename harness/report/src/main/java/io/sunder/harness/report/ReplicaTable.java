@@ -165,7 +165,7 @@ record ReplicaTable(String key, boolean open, List<TableColumn> columns, List<Br
         List<ReplicaReport> earlier = ownReports.stream()
                 .filter(report -> report.time() <= election.time() && report.truncatedTo() < 0)
                 .toList();
-        boolean silent = earlier.isEmpty() || earlier.get(earlier.size() - 1).logEnd() < 0;
+        boolean silent = earlier.isEmpty() || earlier.getLast().logEnd() < 0;
         return Stream.concat(
                         Stream.of(silent ? "no response" : "missed this epoch"),
                         earlier.stream()

@@ -126,7 +126,7 @@ final class ReportSeries implements HistoryVisitor {
         if (operation.notes() > 0 && event.type() == EventType.OK) {
             int due = (int) Math.max(0, Math.min(bucket, (operation.dueNanos() - from) / step));
             latencies
-                    .computeIfAbsent(due, unused -> SendSlots.newHistogram())
+                    .computeIfAbsent(due, _ -> SendSlots.newHistogram())
                     .recordValueWithCount(Math.max(0, event.time() - operation.dueNanos()) / 1000, operation.notes());
         }
         for (int i = 0; i < event.sends() && event.type() == EventType.OK; i++) {
@@ -191,7 +191,7 @@ final class ReportSeries implements HistoryVisitor {
                 LeaderState now = new LeaderState(event.time(), state.leader(), state.epoch(), state.isr());
                 List<LeaderState> states =
                         all.source() == ObserverEvent.Source.CONTROLLER ? partition.ofController : partition.ofBrokers;
-                LeaderState before = states.isEmpty() ? null : states.get(states.size() - 1);
+                LeaderState before = states.isEmpty() ? null : states.getLast();
                 // Ignore older epochs, which come from brokers with stale metadata.
                 if (before == null
                         || (now.epoch >= before.epoch

@@ -348,7 +348,7 @@ public final class RunReport {
                     ms(extent.fromNanos()),
                     ms(extent.toNanos()),
                     ranges.isEmpty() ? -1 : ranges.get(0).first(),
-                    ranges.isEmpty() ? -1 : ranges.get(ranges.size() - 1).last(),
+                    ranges.isEmpty() ? -1 : ranges.getLast().last(),
                     extent.causes().stream()
                             .map(cause -> Map.of("at", ms(cause.timeNanos()), "text", cause.text()))
                             .toList()));

@@ -216,7 +216,7 @@ public final class TerminalTimeline {
                 .filter(i -> texts.get(i).size() > 1)
                 .filter(i -> Math.abs(periods.get(i).get(0).nanos() - finding) >= TOGETHER_NANOS)
                 .boxed()
-                .sorted(Comparator.comparing(i -> -texts.get(i).size()))
+                .sorted(Comparator.comparingInt(i -> -texts.get(i).size()))
                 .toList();
         int excess = withEvents(texts).size() - MAX_ENTRIES;
         for (int i : longestFirst) {
@@ -286,7 +286,7 @@ public final class TerminalTimeline {
                 .sorted()
                 .collect(Collectors.groupingBy(ReplicationChange.Type::noun, LinkedHashMap::new, Collectors.counting()))
                 .forEach((noun, count) -> parts.add(counted(count, noun)));
-        String until = ", until " + Extent.seconds(period.get(period.size() - 1).nanos());
+        String until = ", until " + Extent.seconds(period.getLast().nanos());
         return new Entry(period.get(0).nanos(), Label.KAFKA, TargetText.joined(parts) + until);
     }
 

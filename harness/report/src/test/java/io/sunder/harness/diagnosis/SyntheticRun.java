@@ -128,7 +128,7 @@ public final class SyntheticRun {
 
     public static void writeDump(Path directory, int broker, String partition, List<DumpedBatch> log)
             throws IOException {
-        long end = log.isEmpty() ? 0 : log.get(log.size() - 1).last() + 1;
+        long end = log.isEmpty() ? 0 : log.getLast().last() + 1;
         writeDump(directory, broker, partition, new ReplicaDump(0, end, end, List.of(), log, List.of()));
     }
 

@@ -13,6 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Writer;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +97,7 @@ class BrokerLogsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void aByteOrderMarkNamesTheEncoding(String encoding) throws IOException {
+    void aByteOrderMarkNamesTheEncoding(Charset encoding) throws IOException {
         Path marked = Files.write(folder.resolve("marked.log"), ("\uFEFF" + DEPOSED).getBytes(encoding));
         assertThat(BrokerLogs.isLog(HistorySource.of(marked))).isTrue();
         assertThat(read(marked).lines())

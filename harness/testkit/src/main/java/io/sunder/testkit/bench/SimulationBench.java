@@ -201,7 +201,7 @@ public final class SimulationBench implements Callable<Integer> {
     /** Returns the latest sample. */
     private long sampledMegabytes() {
         return residentBytes.values().stream()
-                .map(samples -> samples.get(samples.size() - 1) / 1_000_000)
+                .map(samples -> samples.getLast() / 1_000_000)
                 .reduce(0L, (earlier, later) -> later);
     }
 

@@ -43,7 +43,7 @@ record ReplicaMutators(HistoryEditor edits, List<Integer> reads, String partitio
                             && read.replica() == node)
                     .boxed()
                     .toList();
-            GeneratedEvent.ReplicaRead last = (GeneratedEvent.ReplicaRead) events.get(reads.get(reads.size() - 1));
+            GeneratedEvent.ReplicaRead last = (GeneratedEvent.ReplicaRead) events.get(reads.getLast());
             ReplicaMutators log = new ReplicaMutators(edits, reads, edits.any(last.partitions()));
             return log.view().records().isEmpty() ? Optional.empty() : mutation.apply(log);
         });
@@ -105,7 +105,7 @@ record ReplicaMutators(HistoryEditor edits, List<Integer> reads, String partitio
     /** Adds two leader epochs that no other replica has, the lower one after the higher one. */
     private Optional<Location> lowerEpoch() {
         List<LeaderEpoch> epochs = new ArrayList<>(view().epochs());
-        LeaderEpoch newest = epochs.get(epochs.size() - 1);
+        LeaderEpoch newest = epochs.getLast();
         long end = view().end();
         long from = newest.start() + edits.random().nextInt((int) (end - newest.start()));
         long laterStart = from + edits.random().nextInt((int) (end - from));

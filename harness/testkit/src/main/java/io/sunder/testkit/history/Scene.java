@@ -83,7 +83,7 @@ final class Scene {
             case "commit" -> events.add(committed(process, records));
             case "process" -> {
                 String first = records.get(0);
-                String last = records.get(records.size() - 1);
+                String last = records.getLast();
                 events.add(committed(process, records)
                         .with(new GeneratedEvent.Consumed(
                                 GROUP,
@@ -227,8 +227,8 @@ final class Scene {
         if (event instanceof GeneratedEvent.EndOffsets request) {
             Map<String, Long> ends = new LinkedHashMap<>(request.offsets());
             if (request.type() == EventType.OK) {
-                logs.forEach((partition, log) ->
-                        ends.put(partition, log.get(log.size() - 1).offset() + 1));
+                logs.forEach(
+                        (partition, log) -> ends.put(partition, log.getLast().offset() + 1));
             }
             return new GeneratedEvent.EndOffsets(
                     request.time(), request.process(), request.type(), withScene(request.partitions()), ends);

@@ -164,7 +164,7 @@ final class SimulatedConsumer extends SimulatedClient {
                     visible.subList(0, Math.min(visible.size(), random.nextInt(MAX_POLL_RECORDS + 1)));
             if (!fetched.isEmpty()) {
                 polled.put(partition, fetched);
-                position = fetched.get(fetched.size() - 1).offset() + 1;
+                position = fetched.getLast().offset() + 1;
             }
             positions.put(partition, position);
         }

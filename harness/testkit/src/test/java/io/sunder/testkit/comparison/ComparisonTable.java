@@ -71,7 +71,7 @@ final class ComparisonTable {
         Set<Mechanism> causes = EnumSet.noneOf(Mechanism.class);
         for (RulingPair pair : run.comparison().pairs()) {
             Optional<Mechanism> cause = pair.truth().map(Truth::mechanism);
-            cause.filter(unused -> pair.subject() == Subject.RECORD).ifPresent(causes::add);
+            cause.filter(_ -> pair.subject() == Subject.RECORD).ifPresent(causes::add);
             String row = String.format(
                             Locale.ROOT,
                             "%-18s %-7s",
@@ -79,7 +79,7 @@ final class ComparisonTable {
                             pair.subject())
                     .toLowerCase(Locale.ROOT);
             answersByRow
-                    .computeIfAbsent(row, unused -> new EnumMap<>(CheckerAnswer.class))
+                    .computeIfAbsent(row, _ -> new EnumMap<>(CheckerAnswer.class))
                     .merge(pair.answer(), 1L, Long::sum);
             wrongByRow.merge(row, pair.isWrong() ? 1L : 0L, Long::sum);
         }

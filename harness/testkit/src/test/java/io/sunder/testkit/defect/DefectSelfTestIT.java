@@ -40,7 +40,7 @@ class DefectSelfTestIT {
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
         List<String> lines = ended.output().lines().toList();
-        JsonNode result = JsonMapper.shared().readTree(lines.get(lines.size() - 1));
+        JsonNode result = JsonMapper.shared().readTree(lines.getLast());
         assertEquals(0, result.path("false-alarms").asInt(-1), ended.output());
         assertEquals(2, result.path("defects").size());
         for (JsonNode defect : result.path("defects")) {

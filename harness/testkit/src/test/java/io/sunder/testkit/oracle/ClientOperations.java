@@ -119,7 +119,7 @@ final class ClientOperations {
             boolean ends = phase.equals("end");
             faults.computeIfPresent(
                     id,
-                    (unused, begun) -> new InjectedFault(
+                    (_, begun) -> new InjectedFault(
                             begun.kind,
                             begun.value,
                             begun.beginNanos,
@@ -131,7 +131,7 @@ final class ClientOperations {
 
     private void operation(JsonNode event) {
         int process = event.get("process").asInt();
-        Map<String, Optional<Receipt>> position = positions.computeIfAbsent(process, unused -> new HashMap<>());
+        Map<String, Optional<Receipt>> position = positions.computeIfAbsent(process, _ -> new HashMap<>());
         switch (event.get("f").asString() + " " + event.get("type").asString()) {
             case "send invoke" -> requestedAcks.put(process, event.path("acks").asString(defaultAcks));
             case "send ok" -> acknowledged(event, requestedAcks.get(process));

@@ -94,13 +94,13 @@ final class ControllerDecisions {
                             new IsrState(nanos, created.leader(), created.leaderEpoch(), created.isr(), List.of()))));
         } else if (message instanceof PartitionChangeRecord change) {
             List<IsrState> all = states.get(topics.get(change.topicId()) + "-" + change.partitionId());
-            all.add(changed(all.get(all.size() - 1), change, nanos));
+            all.add(changed(all.getLast(), change, nanos));
         } else if (message instanceof RegisterBrokerRecord broker) {
             registrations
-                    .computeIfAbsent(broker.brokerId(), unused -> new TreeSet<>())
+                    .computeIfAbsent(broker.brokerId(), _ -> new TreeSet<>())
                     .add(nanos);
         } else if (message instanceof ConfigRecord config && config.resourceType() == ConfigResource.Type.TOPIC.id()) {
-            settings.computeIfAbsent(List.of(config.resourceName(), config.name()), unused -> new TreeMap<>())
+            settings.computeIfAbsent(List.of(config.resourceName(), config.name()), _ -> new TreeMap<>())
                     .put(nanos, Optional.ofNullable(config.value()));
         } else if (message instanceof FeatureLevelRecord feature
                 && feature.name().equals("eligible.leader.replicas.version")) {

@@ -55,7 +55,7 @@ final class ElectionTruth {
     }
 
     int finalLeader() {
-        return reigns.get(reigns.size() - 1).leader();
+        return reigns.getLast().leader();
     }
 
     /**
@@ -206,7 +206,7 @@ final class ElectionTruth {
         if (!candidate && mayBeUnclean(reign)) {
             return new Truth(damage.orElse(Mechanism.UNCLEAN_ELECTION), facts);
         }
-        return damage.filter(unused -> noOtherCandidate(reign))
+        return damage.filter(_ -> noOtherCandidate(reign))
                 .map(mechanism -> new Truth(mechanism, facts))
                 .orElse(Truth.forbidden(facts + "; no setting or fault permits that"));
     }

@@ -43,7 +43,7 @@ final class LogTree {
     LogTree(List<FileChange> changes) {
         for (int i = 0; i < changes.size(); i++) {
             FileChange change = changes.get(i);
-            Replica replica = replicas.computeIfAbsent(change.node(), unused -> new Replica());
+            Replica replica = replicas.computeIfAbsent(change.node(), _ -> new Replica());
             replica.files.apply(change);
             boolean stepContinues = i + 1 < changes.size()
                     && changes.get(i + 1).nanos() == change.nanos()
@@ -94,8 +94,8 @@ final class LogTree {
         NavigableMap<Long, LogEntry> earlier = author.log.headMap(content.offset(), false);
         LogEntry entry = new LogEntry(
                 content, node, nanos, Optional.ofNullable(earlier.lastEntry()).map(Map.Entry::getValue));
-        byOffset.computeIfAbsent(content.offset(), unused -> new ArrayList<>()).add(entry);
-        byValue.computeIfAbsent(content.value(), unused -> new ArrayList<>()).add(entry);
+        byOffset.computeIfAbsent(content.offset(), _ -> new ArrayList<>()).add(entry);
+        byValue.computeIfAbsent(content.value(), _ -> new ArrayList<>()).add(entry);
         if (entry.isMarker()) {
             earlier.descendingMap().values().stream()
                     .filter(other -> other.content.producer() == content.producer())

@@ -296,7 +296,7 @@ final class PartitionTruth {
     }
 
     private static Truth passing(LogEntry passed, LogEntry next, long nanos) {
-        Optional<Truth> cleanup = passed.cleanupBy(nanos).filter(unused -> passed.replacedNanos <= nanos);
+        Optional<Truth> cleanup = passed.cleanupBy(nanos).filter(_ -> passed.replacedNanos <= nanos);
         Stream<Optional<Truth>> branches = passed.isHeld(next.author, next.writtenNanos)
                 ? Stream.of(passed.lossBy(nanos).filter(Truth::isForbidden))
                 : Stream.of(passed.lossBy(nanos), next.truncationBy(NEVER));

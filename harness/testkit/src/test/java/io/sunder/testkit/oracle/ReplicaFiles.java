@@ -30,7 +30,7 @@ final class ReplicaFiles {
             segments.remove(change.file());
             return;
         }
-        Segment segment = segments.computeIfAbsent(change.file(), unused -> new Segment());
+        Segment segment = segments.computeIfAbsent(change.file(), _ -> new Segment());
         int kept = change.keptBytes();
         segment.bytes = Arrays.copyOf(segment.bytes, kept + change.appended().remaining());
         change.appended().get(0, segment.bytes, kept, change.appended().remaining());

@@ -20,7 +20,7 @@ final class ClientPlants {
     /** A poll starts with the last record of the consumer's previous poll. */
     static Stream<Plant> stepsBack(PartitionHistory partition) {
         return consecutivePolls(partition, (previous, poll) -> {
-            Entry repeated = previous.records().get(previous.records().size() - 1);
+            Entry repeated = previous.records().getLast();
             List<Entry> records =
                     Stream.concat(Stream.of(repeated), poll.records().stream()).toList();
             return Stream.of(Plant.alwaysForbidden(

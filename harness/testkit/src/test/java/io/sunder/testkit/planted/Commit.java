@@ -33,7 +33,7 @@ record Commit(Source source, long process, long event, long endOffset, int maxEp
             }
         }
         for (Poll poll : partition.polls) {
-            long end = poll.records().get(poll.records().size() - 1).offset() + 1;
+            long end = poll.records().getLast().offset() + 1;
             commits.add(new Commit(Source.READ, -1, poll.event(), end, leadership.maxEpoch(poll.event())));
         }
         for (EndOffset end : partition.endOffsets) {

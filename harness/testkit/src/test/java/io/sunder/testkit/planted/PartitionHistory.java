@@ -149,7 +149,7 @@ final class PartitionHistory {
     /** Returns the event of the first poll that returned the record at an offset of the final read. */
     long firstReadEvent(long offset) {
         return polls.stream()
-                .filter(poll -> poll.records().get(poll.records().size() - 1).offset() >= offset)
+                .filter(poll -> poll.records().getLast().offset() >= offset)
                 .findFirst()
                 .orElseThrow()
                 .event();

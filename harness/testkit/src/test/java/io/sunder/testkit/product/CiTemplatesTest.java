@@ -24,7 +24,7 @@ class CiTemplatesTest {
             docs/ci/gitlab-shards.yml  | SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-%d
             docs/ci/gitlab-hunt.yml    | SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-%d
             docs/ci/github-hunt.yml    | java-version: %d
-            docs/ci/github-matrix.yml  | java-version: "%d
+            docs/ci/github-matrix.yml  | java-version: %d
             docs/ci/github-actions.yml | java-version: %d
             """)
     void theJdkOfTheSimulatorIsInstalled(String file, String line) throws IOException {

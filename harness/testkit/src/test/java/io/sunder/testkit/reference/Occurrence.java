@@ -31,7 +31,7 @@ record Occurrence(
     }
 
     int lastRead() {
-        return wasRead() ? reads.get(reads.size() - 1).event() : PartitionEvents.NEVER;
+        return wasRead() ? reads.getLast().event() : PartitionEvents.NEVER;
     }
 
     int invoked() {

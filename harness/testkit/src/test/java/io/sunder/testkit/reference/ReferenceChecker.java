@@ -70,7 +70,7 @@ final class ReferenceChecker {
         strangers = Transactions.strangers(history, key);
         story = new PartitionEvents(key, history, contract.assignment() == Assignment.SUBSCRIBE);
         endOffsets = new EndOffsetReference(this, history, story);
-        finalAnswer = story.answers.get(story.answers.size() - 1);
+        finalAnswer = story.answers.getLast();
         long reached = story.reads.stream()
                 .filter(r -> r.process() == finalAnswer.process() && r.event() > finalAnswer.event())
                 .mapToLong(PartitionEvents.Read::offset)
@@ -643,7 +643,7 @@ final class ReferenceChecker {
                             == record.send().orElseThrow().process())
                     .toList();
             if (own.stream().anyMatch(o -> o.offset() >= record.offset())) {
-                Occurrence before = own.get(own.size() - 1);
+                Occurrence before = own.getLast();
                 if (before.offset() > record.offset() && before.invoked() != record.invoked()) {
                     reordered(AnomalyKind.NONMONOTONIC_SEND, before, record);
                 }

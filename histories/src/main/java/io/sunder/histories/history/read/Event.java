@@ -216,6 +216,7 @@ public final class Event {
     }
 
     /** Returns whether the event has a producer id or record keys. Most events have neither. */
+    @SuppressWarnings("ReferenceEquality") // only the shared empty array means that there are none
     public boolean hasSendDetails() {
         return producer != UNKNOWN_PRODUCER || recordKeys != NO_RECORD_KEYS;
     }

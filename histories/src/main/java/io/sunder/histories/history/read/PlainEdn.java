@@ -89,7 +89,7 @@ final class PlainEdn {
             if (i >= 0) {
                 field(i);
                 written[i] = true;
-            } else if (name == LEADING_FIELDS[0]) {
+            } else if (Arrays.equals(name, LEADING_FIELDS[0])) {
                 copy(name, 0, name.length);
                 byte[] index = ascii(count + ",");
                 copy(index, 0, index.length);

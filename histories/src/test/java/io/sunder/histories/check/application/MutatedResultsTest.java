@@ -91,6 +91,6 @@ class MutatedResultsTest {
                 violations("at-least-once", results -> results.add(at, neverWritten.get(at % neverWritten.size()))));
         assertEquals(
                 List.of(AnomalyKind.REORDERED_RESULT),
-                violations("at-least-once", results -> results.add(results.remove(at))));
+                violations("at-least-once", results -> results.add(results.remove(/* index */ at))));
     }
 }

@@ -81,7 +81,7 @@ public final class DirectoryLock implements AutoCloseable {
                 return FileVisitResult.CONTINUE;
             }
 
-            /** The owner of the lock may be deleting runs. */
+            // The owner of the lock may be deleting runs.
             @Override
             public FileVisitResult visitFileFailed(Path path, IOException e) {
                 return FileVisitResult.CONTINUE;

@@ -135,7 +135,7 @@ public record FindingCause(String name) {
         for (String word : error.split("\\s+", -1)) {
             if (!VARIABLE.matcher(word).find()) {
                 words.add(word);
-            } else if (words.isEmpty() || !words.get(words.size() - 1).equals("_")) {
+            } else if (words.isEmpty() || !words.getLast().equals("_")) {
                 words.add("_");
             }
         }

@@ -74,7 +74,7 @@ public final class JobFile {
     public static List<String> differences(Map<String, JobIdentity> earlier, Map<String, JobIdentity> jobs) {
         Map<List<String>, List<String>> namesByDifferences = new LinkedHashMap<>();
         jobs.forEach((name, now) -> namesByDifferences
-                .computeIfAbsent(now.differencesFrom(earlier.getOrDefault(name, now)), unused -> new ArrayList<>())
+                .computeIfAbsent(now.differencesFrom(earlier.getOrDefault(name, now)), _ -> new ArrayList<>())
                 .add(name));
         return namesByDifferences.entrySet().stream()
                 .filter(entry -> !entry.getKey().isEmpty())

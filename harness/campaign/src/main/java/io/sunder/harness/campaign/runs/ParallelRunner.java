@@ -138,7 +138,7 @@ public final class ParallelRunner {
         ExecutorService pool = Executors.newFixedThreadPool(jobs);
         CompletionService<Boolean> completions = new ExecutorCompletionService<>(pool);
         for (int job = 0; job < jobs; job++) {
-            var unused = completions.submit(() -> runJob(source, conclusion, listener));
+            var _ = completions.submit(() -> runJob(source, conclusion, listener));
         }
         pool.shutdown();
         int running = jobs;

@@ -99,7 +99,7 @@ public final class Reproduction {
 
     /** Returns the latest replay as a line such as {@code 3/10  invalid  14.2 s  reproduced  lost-write 12}. */
     public String lastRow(int times) {
-        RunSummary replay = replays.get(replays.size() - 1);
+        RunSummary replay = replays.getLast();
         String shown = symptom.isShownBy(replay) ? "reproduced" : "not shown";
         return String.format(
                         Locale.ROOT,

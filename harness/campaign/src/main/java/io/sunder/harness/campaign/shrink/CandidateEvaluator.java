@@ -159,7 +159,7 @@ final class CandidateEvaluator {
         List<RunSummary> results = new ArrayList<>();
         for (Scenario scenario : scenarios) {
             List<RunSummary> all = resultsOf(key(scenario));
-            RunSummary latest = all.get(all.size() - 1);
+            RunSummary latest = all.getLast();
             results.add(latest);
             runnable = symptom.isShownBy(latest) ? Optional.of(scenario) : runnable;
         }
@@ -206,7 +206,7 @@ final class CandidateEvaluator {
     }
 
     private List<RunSummary> resultsOf(RunKey key) {
-        return saved.computeIfAbsent(key, unused -> new ArrayList<>());
+        return saved.computeIfAbsent(key, _ -> new ArrayList<>());
     }
 
     /** Identifies a candidate by a digest of its text, in which every value is written out. */

@@ -83,7 +83,7 @@ final class YamlText {
         List<Member> members = members(own);
         String entry = key + ": " + source;
         if (isFlow(own)) {
-            int last = members.isEmpty() ? start(own) + 1 : end(members.get(members.size() - 1).value);
+            int last = members.isEmpty() ? start(own) + 1 : end(members.getLast().value);
             return splice(last, last, members.isEmpty() ? entry : ", " + entry);
         }
         int first = start(members.get(0).head);
@@ -191,7 +191,7 @@ final class YamlText {
     private int end(YamlValue value) {
         List<Member> members = members(value);
         if (!members.isEmpty() && !isFlow(value)) {
-            return end(members.get(members.size() - 1).value);
+            return end(members.getLast().value);
         }
         return text.substring(0, text.offsetByCodePoints(0, value.endCodePoint()))
                 .stripTrailing()

@@ -44,7 +44,7 @@ public record CampaignTrend(List<TrendEntry> earlier, List<TrendEntry> own) {
 
         public TrendEntry {
             // Not every instant has a date.
-            var unused = LocalDate.ofInstant(at, ZoneOffset.UTC);
+            var _ = LocalDate.ofInstant(at, ZoneOffset.UTC);
         }
 
         LocalDate date() {

@@ -60,14 +60,15 @@ final class CauseSummary {
                 sightings,
                 Comparator.comparing(Sighting::group)
                         .thenComparing(each -> each.run.directory().isEmpty())
-                        .thenComparing(each -> -each.run.findings().triaged().seconds()));
+                        .thenComparingDouble(
+                                each -> -each.run.findings().triaged().seconds()));
     }
 
     /** Returns the causes of some results. Those with the most lost records come first, and then the most frequent. */
     static List<CauseSummary> of(List<RunSummary> results) {
         Map<String, List<Sighting>> byName = new LinkedHashMap<>();
         BiConsumer<String, Sighting> add = (name, sighting) ->
-                byName.computeIfAbsent(name, unused -> new ArrayList<>()).add(sighting);
+                byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(sighting);
         for (RunSummary run : results) {
             for (ViolationGroup found : run.findings().groups()) {
                 group(run, found)

@@ -44,7 +44,7 @@ public record TestedSummary(List<String> programs, List<String> settings, List<S
                     .reduce(DurabilitySettings::plus)
                     .flatMap(DurabilitySettings::describe)
                     .ifPresent(line -> scenarios
-                            .computeIfAbsent(line, unused -> new ArrayList<>())
+                            .computeIfAbsent(line, _ -> new ArrayList<>())
                             .add(row.scenario()));
         }
         return scenarios.entrySet().stream()
@@ -74,7 +74,7 @@ public record TestedSummary(List<String> programs, List<String> settings, List<S
         Map<String, List<String>> byFact = new LinkedHashMap<>();
         for (RunSummary result : results) {
             for (String fact : result.provenance().map(facts).orElse(List.of())) {
-                List<String> scenarios = byFact.computeIfAbsent(fact, unused -> new ArrayList<>());
+                List<String> scenarios = byFact.computeIfAbsent(fact, _ -> new ArrayList<>());
                 if (!scenarios.contains(result.key().scenario())) {
                     scenarios.add(result.key().scenario());
                 }
@@ -102,7 +102,7 @@ public record TestedSummary(List<String> programs, List<String> settings, List<S
                 scenariosByChange
                         .computeIfAbsent(
                                 "then " + onlyIn(before, after) + "; now " + onlyIn(after, before),
-                                unused -> new ArrayList<>())
+                                _ -> new ArrayList<>())
                         .add(row.scenario());
             }
         }

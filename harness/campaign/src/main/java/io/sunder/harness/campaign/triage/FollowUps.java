@@ -94,14 +94,15 @@ final class FollowUps {
             if (result.directory().isPresent() && result.origin().isPresent() && result.result() == Result.FAILED) {
                 result.leadingFinding()
                         .map(group -> List.<Object>of(result.origin().get().work(), FindingCause.of(group, result)))
-                        .ifPresent(cause -> byCause.computeIfAbsent(cause, unused -> new ArrayList<>())
+                        .ifPresent(cause -> byCause.computeIfAbsent(cause, _ -> new ArrayList<>())
                                 .add(result));
             }
         }
         return byCause.values().stream()
-                .sorted(Comparator.comparing(same -> -same.size()))
+                .sorted(Comparator.comparingInt(same -> -same.size()))
                 .map(same -> Collections.min(
-                        same, Comparator.comparing(FollowUps::stage).reversed().thenComparing(RunSummary::seconds)))
+                        same,
+                        Comparator.comparing(FollowUps::stage).reversed().thenComparingDouble(RunSummary::seconds)))
                 .toList();
     }
 

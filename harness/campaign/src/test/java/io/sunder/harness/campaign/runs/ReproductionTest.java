@@ -38,8 +38,7 @@ class ReproductionTest {
         AtomicLong nanos = new AtomicLong();
         for (RunSummary result : results) {
             RunDirectory run = RunDirectory.create(store, "s", Instant.EPOCH);
-            RunExecutor executor =
-                    (unused, created) -> result.withRunPath(run.path().toString());
+            RunExecutor executor = (_, created) -> result.withRunPath(run.path().toString());
             reproduction.replay(
                     new ParallelRunner(new OngoingRuns(), executor, () -> nanos.addAndGet(12_340_000_000L)), attempt);
         }

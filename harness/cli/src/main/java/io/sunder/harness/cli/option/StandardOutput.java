@@ -79,7 +79,7 @@ public final class StandardOutput extends FilterOutputStream {
         return new BufferedOutputStream(new FilterOutputStream(System.out) {
             private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-            /** Prints complete lines as text, so that control characters are escaped on a terminal. */
+            // Prints complete lines as text, so that control characters are escaped on a terminal.
             private void show(byte[] bytes, int offset, int count) {
                 for (int i = offset; i < offset + count; i++) {
                     line.write(bytes[i]);
@@ -165,7 +165,7 @@ public final class StandardOutput extends FilterOutputStream {
     /** Returns a console on a stream. Terminal features are used only if the stream is standard output. */
     public static Console console(PrintStream out) {
         int rows = Integer.getInteger("sunder.rows", 0);
-        boolean terminal = out == System.out && isTerminal();
+        boolean terminal = out.equals(System.out) && isTerminal();
         return new Console(
                 out, terminal, terminal && colours(), columns(), rows < 3 ? DEFAULT_ROWS : rows, System::nanoTime);
     }

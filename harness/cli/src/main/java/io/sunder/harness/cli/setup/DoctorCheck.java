@@ -40,7 +40,6 @@ public record DoctorCheck(Grade grade, String subject, String description) {
     private static final long GIB = 1L << 30;
     private static final long MIN_DISK_BYTES = 2 * GIB;
     private static final long MIN_MEMORY_BYTES = 3 * GIB;
-    private static final int MIN_JAVA_VERSION = 17;
 
     /** Whether the machine has what was checked. */
     public enum Grade {
@@ -68,11 +67,10 @@ public record DoctorCheck(Grade grade, String subject, String description) {
     }
 
     private static DoctorCheck java() {
-        String details =
-                System.getProperty("java.vm.name") + " " + Runtime.version() + " in " + System.getProperty("java.home");
-        return Runtime.version().feature() >= MIN_JAVA_VERSION
-                ? ok("java", details)
-                : missing("java", details + "; a JDK " + MIN_JAVA_VERSION + " or later is needed");
+        return ok(
+                "java",
+                System.getProperty("java.vm.name") + " " + Runtime.version() + " in "
+                        + System.getProperty("java.home"));
     }
 
     private static DoctorCheck workers(WorkerRuntime runtime) {

@@ -57,7 +57,7 @@ public final class ControlSocket implements AutoCloseable {
         try (caller) {
             CompletableFuture<Boolean> timedOut =
                     new CompletableFuture<Boolean>().completeOnTimeout(true, RECEIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            var unused = timedOut.thenAccept(silent -> {
+            var _ = timedOut.thenAccept(silent -> {
                 if (silent) {
                     Utils.closeQuietly(caller, "a silent caller");
                 }

@@ -26,7 +26,7 @@ final class TrivialSteps {
         }
         return Stream.concat(
                 waits,
-                Stream.of(entries.get(entries.size() - 1).describe() + " is healed as soon as it"
+                Stream.of(entries.getLast().describe() + " is healed as soon as it"
                         + " is injected, because it is the last entry; add a step such as 'wait: 5s' after it"));
     }
 
@@ -52,7 +52,7 @@ final class TrivialSteps {
      * triggers follow each other, because the final heal then waits for the earlier one.
      */
     private static boolean endsWithHealAtOnce(List<ScheduleEntry> entries) {
-        return entries.get(entries.size() - 1) instanceof FaultSpec last
+        return entries.getLast() instanceof FaultSpec last
                 && last.isHealedAfterSteps()
                 && !last.fault().kind().isInstantaneous()
                 && IntStream.range(1, entries.size())

@@ -87,26 +87,24 @@ public final class KafkaMetadataDecoder implements MetadataDecoder {
     }
 
     private static void apply(ApiMessage message, PartitionImage image) {
-        if (message instanceof TopicRecord topic) {
-            image.addTopic(topic.topicId(), topic.name());
-        } else if (message instanceof RemoveTopicRecord removed) {
-            image.removeTopic(image.topic(removed.topicId()));
-        } else if (message instanceof PartitionRecord created) {
-            TopicPartition partition = new TopicPartition(image.topic(created.topicId()), created.partitionId());
-            image.put(partition, create(partition, created));
-            image.putDirectories(partition, created.directories());
-        } else if (message instanceof PartitionChangeRecord change) {
-            TopicPartition partition = new TopicPartition(image.topic(change.topicId()), change.partitionId());
-            image.put(partition, merge(image.partition(partition), change));
-            if (change.directories() != null) {
-                image.putDirectories(partition, change.directories());
+        switch (message) {
+            case TopicRecord topic -> image.addTopic(topic.topicId(), topic.name());
+            case RemoveTopicRecord removed -> image.removeTopic(image.topic(removed.topicId()));
+            case PartitionRecord created -> {
+                TopicPartition partition = new TopicPartition(image.topic(created.topicId()), created.partitionId());
+                image.put(partition, create(partition, created));
+                image.putDirectories(partition, created.directories());
             }
-        } else if (message instanceof ClearElrRecord clear) {
-            clearElr(clear.topicName(), image);
-        } else if (message instanceof ConfigRecord config) {
-            configure(config, image);
-        } else {
-            applyToBroker(message, image);
+            case PartitionChangeRecord change -> {
+                TopicPartition partition = new TopicPartition(image.topic(change.topicId()), change.partitionId());
+                image.put(partition, merge(image.partition(partition), change));
+                if (change.directories() != null) {
+                    image.putDirectories(partition, change.directories());
+                }
+            }
+            case ClearElrRecord clear -> clearElr(clear.topicName(), image);
+            case ConfigRecord config -> configure(config, image);
+            default -> applyToBroker(message, image);
         }
     }
 
@@ -175,23 +173,26 @@ public final class KafkaMetadataDecoder implements MetadataDecoder {
     }
 
     private static void applyToBroker(ApiMessage message, PartitionImage image) {
-        if (message instanceof RegisterBrokerRecord broker) {
-            Status unfenced = broker.inControlledShutdown() ? Status.SHUTTING_DOWN : Status.ACTIVE;
-            image.put(new Broker(broker.brokerId(), broker.brokerEpoch(), broker.fenced() ? Status.FENCED : unfenced));
-        } else if (message instanceof UnregisterBrokerRecord broker) {
-            image.put(new Broker(broker.brokerId(), broker.brokerEpoch(), Status.UNREGISTERED));
-        } else if (message instanceof FenceBrokerRecord broker) {
-            image.put(new Broker(broker.id(), broker.epoch(), Status.FENCED));
-        } else if (message instanceof UnfenceBrokerRecord broker) {
-            image.put(new Broker(broker.id(), broker.epoch(), Status.ACTIVE));
-        } else if (message instanceof BrokerRegistrationChangeRecord change) {
-            // In this record, 1 sets a flag, -1 clears it, and 0 leaves it unchanged.
-            if (change.fenced() != 0) {
-                Status status = change.fenced() > 0 ? Status.FENCED : Status.ACTIVE;
-                image.put(new Broker(change.brokerId(), change.brokerEpoch(), status));
-            } else if (change.inControlledShutdown() > 0 && image.hasStatus(change.brokerId(), Status.ACTIVE)) {
-                image.put(new Broker(change.brokerId(), change.brokerEpoch(), Status.SHUTTING_DOWN));
+        switch (message) {
+            case RegisterBrokerRecord broker -> {
+                Status unfenced = broker.inControlledShutdown() ? Status.SHUTTING_DOWN : Status.ACTIVE;
+                image.put(new Broker(
+                        broker.brokerId(), broker.brokerEpoch(), broker.fenced() ? Status.FENCED : unfenced));
             }
+            case UnregisterBrokerRecord broker ->
+                image.put(new Broker(broker.brokerId(), broker.brokerEpoch(), Status.UNREGISTERED));
+            case FenceBrokerRecord broker -> image.put(new Broker(broker.id(), broker.epoch(), Status.FENCED));
+            case UnfenceBrokerRecord broker -> image.put(new Broker(broker.id(), broker.epoch(), Status.ACTIVE));
+            case BrokerRegistrationChangeRecord change -> {
+                // In this record, 1 sets a flag, -1 clears it, and 0 leaves it unchanged.
+                if (change.fenced() != 0) {
+                    Status status = change.fenced() > 0 ? Status.FENCED : Status.ACTIVE;
+                    image.put(new Broker(change.brokerId(), change.brokerEpoch(), status));
+                } else if (change.inControlledShutdown() > 0 && image.hasStatus(change.brokerId(), Status.ACTIVE)) {
+                    image.put(new Broker(change.brokerId(), change.brokerEpoch(), Status.SHUTTING_DOWN));
+                }
+            }
+            default -> {}
         }
     }
 }

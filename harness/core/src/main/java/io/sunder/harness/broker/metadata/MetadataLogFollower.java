@@ -227,18 +227,23 @@ public final class MetadataLogFollower implements AutoCloseable {
     private boolean catchUp(Leader leader) throws IOException {
         Reply reply = leader.reply;
         for (int fetches = 0; fetches < MAX_FETCHES && reply.epoch() == leader.reply.epoch(); fetches++) {
-            if (reply instanceof Reply.Batches batches) {
-                applyCommitted(batches);
-                if (position.offset() >= batches.highWatermark()) {
-                    return batches.highWatermark() >= 0;
+            switch (reply) {
+                case Reply.Batches batches -> {
+                    applyCommitted(batches);
+                    if (position.offset() >= batches.highWatermark()) {
+                        return batches.highWatermark() >= 0;
+                    }
                 }
-            } else if (reply instanceof Reply.Snapshot snapshot) {
-                reload(leader.connection.fetchSnapshot(snapshot.end()).batches(), snapshot.end());
-            } else if (reply instanceof Reply.Diverged && isConfirmed(leader)) {
-                LOG.warn("the quorum has lost committed metadata records below offset {}", position.offset());
-                reload(List.of(), Position.START);
-            } else {
-                return false;
+                case Reply.Snapshot snapshot ->
+                    reload(leader.connection.fetchSnapshot(snapshot.end()).batches(), snapshot.end());
+                case Reply.Diverged _
+                when isConfirmed(leader) -> {
+                    LOG.warn("the quorum has lost committed metadata records below offset {}", position.offset());
+                    reload(List.of(), Position.START);
+                }
+                default -> {
+                    return false;
+                }
             }
             reply = leader.connection.fetch(position);
         }

@@ -125,7 +125,7 @@ public abstract class NodeInjection implements Injection {
             return;
         }
         try {
-            var unused = Deadline.after(EXIT_TIMEOUT)
+            var _ = Deadline.after(EXIT_TIMEOUT)
                     .await(() -> cluster.state(id) != NodeState.RUNNING, Duration.ofMillis(50));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -93,7 +93,7 @@ public record FaultChain(List<Step> steps, boolean isLast) {
     }
 
     private Step last() {
-        return steps.get(steps.size() - 1);
+        return steps.getLast();
     }
 
     private FaultChain withLast(Step step) {

@@ -30,6 +30,7 @@ public class FaultDraw extends RandomDraws {
     public final Selector controller;
 
     /** Chooses nodes by their roles for one partition, preferring the leader. Roles are resolved at injection. */
+    @SuppressWarnings("this-escape") // the draws use only the fields that are already set
     public FaultDraw(String partition, RandomDraws draws) {
         super(draws.generator());
         this.partition = partition;

@@ -155,7 +155,7 @@ public final class Console implements AutoCloseable {
             return thread;
         });
         long millis = TICK_INTERVAL.toMillis();
-        var unused = executor.scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS);
+        var _ = executor.scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS);
         ticker = Optional.of(executor);
         return this;
     }

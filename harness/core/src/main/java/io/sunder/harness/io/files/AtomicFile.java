@@ -44,7 +44,7 @@ public final class AtomicFile {
 
     private static void replace(Path file, byte[] content, FileAttribute<?>... attributes) throws IOException {
         String writer =
-                ProcessHandle.current().pid() + "-" + Thread.currentThread().getId();
+                ProcessHandle.current().pid() + "-" + Thread.currentThread().threadId();
         Path temporary = file.resolveSibling(file.getFileName() + "." + writer + ".unfinished");
         try {
             Files.deleteIfExists(temporary);

@@ -106,7 +106,7 @@ public final class CacheDirectory {
         return Files.createTempDirectory(temporary, NAME + "-cache-", PRIVATE_ATTRIBUTE);
     }
 
-    /** Java 17 reports uid 0 for a user without a name, which is common in containers. */
+    /** Some JDKs report uid 0 for a user without a name, which is common in containers. */
     private static long userId() throws IOException {
         UnixSystem system = new UnixSystem();
         return system.getUsername() == null

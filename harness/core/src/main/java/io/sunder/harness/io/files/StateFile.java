@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class StateFile {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-            .changeDefaultNullHandling(unused -> JsonSetter.Value.forContentNulls(Nulls.FAIL))
+            .changeDefaultNullHandling(_ -> JsonSetter.Value.forContentNulls(Nulls.FAIL))
             .build();
 
     private StateFile() {}

@@ -94,6 +94,6 @@ final class SecretNames {
             return false;
         }
         return KAFKA_PASSWORDS.stream().anyMatch(dotted::endsWith)
-                || (SECRET_WORDS.matcher(dotted).find() && !DESCRIPTIVE_WORDS.contains(words.get(words.size() - 1)));
+                || (SECRET_WORDS.matcher(dotted).find() && !DESCRIPTIVE_WORDS.contains(words.getLast()));
     }
 }

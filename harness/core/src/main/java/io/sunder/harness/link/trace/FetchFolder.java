@@ -63,7 +63,7 @@ final class FetchFolder {
     void add(TraceEntry entry) {
         Slot slot = new Slot(entry);
         if (entry instanceof TraceMessage message && message.body() instanceof FetchApi.Request) {
-            request(slot, message, fetchers.computeIfAbsent(message.connection(), unused -> new Fetcher()));
+            request(slot, message, fetchers.computeIfAbsent(message.connection(), _ -> new Fetcher()));
         } else if (entry instanceof TraceMessage message
                 && message.body() instanceof FetchApi.Response
                 && fetchers.containsKey(message.connection())) {

@@ -84,7 +84,7 @@ public final class InstanceActivity {
     }
 
     private void consumes(String group, String partition) {
-        groupTopics.computeIfAbsent(group, unused -> new TreeSet<>()).add(PartitionName.topicOf(partition));
+        groupTopics.computeIfAbsent(group, _ -> new TreeSet<>()).add(PartitionName.topicOf(partition));
     }
 
     /** Forgets the fetch offsets, because an instance that has since been killed may have reached them. */

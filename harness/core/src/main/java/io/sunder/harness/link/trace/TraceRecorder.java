@@ -167,7 +167,7 @@ public final class TraceRecorder implements AutoCloseable {
             created.setDaemon(true);
             return created;
         });
-        var unused = executor.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = executor.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         thread = Optional.of(executor);
     }
 

@@ -302,7 +302,7 @@ public final class RunDirectory {
     }
 
     public void endLive() {
-        var unused = path.resolve(LIVE).toFile().delete();
+        var _ = path.resolve(LIVE).toFile().delete();
     }
 
     /** Returns the run's current progress, or empty if the run has finished or its process has exited. */

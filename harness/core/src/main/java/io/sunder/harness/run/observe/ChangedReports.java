@@ -75,8 +75,7 @@ final class ChangedReports {
     List<PartitionReports> flush() {
         Map<List<?>, PartitionReports> events = new LinkedHashMap<>();
         series.forEach((key, last) -> last.repetition.ifPresent(report -> events.computeIfAbsent(
-                        List.of(key.source, key.broker),
-                        unused -> new PartitionReports(key.source, new LinkedHashMap<>()))
+                        List.of(key.source, key.broker), _ -> new PartitionReports(key.source, new LinkedHashMap<>()))
                 .reports()
                 .put(key.partition, report)));
         series.clear();

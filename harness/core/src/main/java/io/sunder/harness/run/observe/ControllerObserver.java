@@ -136,13 +136,13 @@ public final class ControllerObserver implements AutoCloseable {
             OptionalLong asOf,
             boolean gap) {
         PartitionName name = PartitionName.of(partition.topic(), partition.partition());
-        if (events.isEmpty() || events.get(events.size() - 1).containsKey(name)) {
+        if (events.isEmpty() || events.getLast().containsKey(name)) {
             events.add(new LinkedHashMap<>());
         }
         Optional<String> id = Optional.of(state.topicId().toString());
         Leadership report = new Leadership(
                 state.leader(), state.epoch(), state.isr(), Optional.of(state.elr()), id, Optional.empty(), asOf, gap);
-        events.get(events.size() - 1).put(name, report);
+        events.getLast().put(name, report);
     }
 
     @Override

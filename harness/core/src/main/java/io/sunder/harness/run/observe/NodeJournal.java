@@ -155,7 +155,7 @@ public final class NodeJournal implements AutoCloseable {
 
         /** Returns the documented reason for which a correct node may have exited, or else {@code SELF}. */
         private ExitCause documentedCause() {
-            Target current = targets.get(targets.size() - 1);
+            Target current = targets.getLast();
             if (targets.stream().anyMatch(earlier -> isOlder(current, earlier))) {
                 return ExitCause.DOWNGRADE;
             }

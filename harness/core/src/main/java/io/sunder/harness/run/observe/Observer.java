@@ -301,7 +301,7 @@ public final class Observer implements AutoCloseable {
     public void repeat(Duration interval, Runnable task) {
         Runnable guarded = guarded(task, problem -> onFailure.accept(problem));
         // close() cancels the task through the pool.
-        var unused = threads.scheduleWithFixedDelay(guarded, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = threads.scheduleWithFixedDelay(guarded, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Returns a task that never throws, and reports a failure that its next execution does not make up for. */

@@ -125,7 +125,7 @@ public final class AgedTransactionalIds {
 
         short epoch = (short) (LAST_EPOCH - epochsLeft);
         // The search for a coordinator creates the topic.
-        var unused = admin.describeTransactions(ids.subList(0, 1));
+        var _ = admin.describeTransactions(ids.subList(0, 1));
         Map<String, List<Integer>> replicas = await(TOPIC + " was not created", this::replicas);
         try (BrokerConnection broker = brokers.connect(1, TIMEOUT)) {
             for (String id : ids) {

@@ -107,8 +107,7 @@ public record BrokerComparison(Duration limit, Clock clock, BooleanSupplier stop
                 List<MetadataDifference> differences = result.orElse(List.of());
                 seen.keySet().removeIf(old -> old.broker() == broker && !differences.contains(old));
                 long nowNanos = clock.nanoTime();
-                differences.forEach(
-                        one -> seen.merge(one, new Seen(nowNanos, 0), (old, unused) -> old.again(nowNanos)));
+                differences.forEach(one -> seen.merge(one, new Seen(nowNanos, 0), (old, _) -> old.again(nowNanos)));
                 if (differences.isEmpty()) {
                     pending.remove(broker);
                     result.ifPresent(none -> agreeing.add(broker));

@@ -86,7 +86,7 @@ public final class RunClients implements AutoCloseable {
             }
         };
         Optional<List<String>> command = ClientChoice.program(scenario).map(ClientChoice::command);
-        this.guard = command.map(unused -> OrphanGuard.start());
+        this.guard = command.map(_ -> OrphanGuard.start());
         this.programs = command.map(
                 words -> programs(run, guard.orElseThrow().guarded(words), scenario.plannedPartitions(), notes));
         this.hello = prepare(scenario.workload());

@@ -90,7 +90,7 @@ public final class ContainerProcess {
         }
         ContainerProcess process = new ContainerProcess(output, () -> statusOf(state.get()));
         // The engine forgets the status after some minutes.
-        var unused = output.end().thenRun(process::exitStatus);
+        var _ = output.end().thenRun(process::exitStatus);
         return process;
     }
 

@@ -89,7 +89,7 @@ final class JavaRuntime {
                         daemon.call("describe itself", DockerClient::versionCmd).getArch())) {
             throw new ClusterException(
                     "this system's Java does not run in the engine's containers; build on an image that has"
-                            + " Java: sunder setup images --base IMAGE (for example eclipse-temurin:17-jre)");
+                            + " Java: sunder setup images --base IMAGE (for example eclipse-temurin:25-jre)");
         }
     }
 

@@ -145,7 +145,7 @@ final class NodeContainer extends ClusterNode {
                 return container.hostAddress(address.getPort());
             }
 
-            /** A mapped port accepts connections even if nothing listens behind it. State 0A is LISTEN. */
+            // A mapped port accepts connections even if nothing listens behind it. State 0A is LISTEN.
             @Override
             public boolean isListening(InetSocketAddress address) {
                 String listener = ".*:%04X 0+:0000 0A .*".formatted(address.getPort());

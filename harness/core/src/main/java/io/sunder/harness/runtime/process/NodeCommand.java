@@ -95,7 +95,7 @@ record NodeCommand(
         Path java = home.resolve("bin").resolve("java");
         if (!Files.isExecutable(java)) {
             throw new ClusterException("no Java to run nodes with: " + java + " is not an executable file; run the"
-                    + " harness with a complete JDK or JRE, 17 or newer");
+                    + " harness with a complete JDK or JRE");
         }
         return java;
     }

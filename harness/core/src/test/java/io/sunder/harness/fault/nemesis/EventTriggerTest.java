@@ -120,7 +120,7 @@ class EventTriggerTest {
         clock.runUntilMs(10);
         CompletableFuture<Handling> released =
                 subscribers.get(0).arrived(alterPartition(3)).orElseThrow();
-        CompletableFuture<List<String>> atRelease = released.thenApply(unused -> List.copyOf(injections));
+        CompletableFuture<List<String>> atRelease = released.thenApply(_ -> List.copyOf(injections));
         clock.runUntilMs(11);
 
         assertThat(atRelease).isCompletedWithValue(List.of("10 pause 3"));

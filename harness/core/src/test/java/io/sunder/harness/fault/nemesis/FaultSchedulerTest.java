@@ -99,7 +99,7 @@ class FaultSchedulerTest {
                 List.of("200 other end"),
                 events.stream().filter(event -> event.endsWith("end")).toList());
         nemesis.healAll();
-        assertEquals("1000 outage end", events.get(events.size() - 1));
+        assertEquals("1000 outage end", events.getLast());
     }
 
     @Test

@@ -168,7 +168,7 @@ class TraceRecorderTest extends TracedLinks {
     void doesNotAttributeAnInjectedErrorToTheBroker() throws IOException {
         Wire wire = record(CLIENT);
         var filter = new FrameFilter("Produce", 1, 1, "", "");
-        var unused = mesh.apply(CLIENT, FrameEffect.errorResponse(filter, "NOT_ENOUGH_REPLICAS"), Direction.REQUEST);
+        var _ = mesh.apply(CLIENT, FrameEffect.errorResponse(filter, "NOT_ENOUGH_REPLICAS"), Direction.REQUEST);
         wire.client().getOutputStream().write(produce());
         skipFrame(wire.server());
         wire.server().getOutputStream().write(response(new ApiVersionsResponseData(), 0));
@@ -191,7 +191,7 @@ class TraceRecorderTest extends TracedLinks {
         wire.request(produce());
         byte[] first = response(new ProduceResponseData(), 9);
         var filter = new FrameFilter("Produce", 1, 1, "", "");
-        var unused = mesh.apply(CLIENT, FrameEffect.errorResponse(filter, "NOT_ENOUGH_REPLICAS"), Direction.REQUEST);
+        var _ = mesh.apply(CLIENT, FrameEffect.errorResponse(filter, "NOT_ENOUGH_REPLICAS"), Direction.REQUEST);
         wire.client().getOutputStream().write(produce());
         skipFrame(wire.server());
         byte[] second = response(new ApiVersionsResponseData(), 0);
@@ -302,7 +302,7 @@ class TraceRecorderTest extends TracedLinks {
         assertThat(summary.reason()).contains("trace-limit-mb");
         assertThat(losses).containsExactly(summary.earlyEnd().orElseThrow());
         assertThat(summary.omitted()).isPositive().isEqualTo(400 - entries.size());
-        assertThat(entries.get(entries.size() - 1).sequence()).isEqualTo(entries.size() - 1);
+        assertThat(entries.getLast().sequence()).isEqualTo(entries.size() - 1);
     }
 
     @Test

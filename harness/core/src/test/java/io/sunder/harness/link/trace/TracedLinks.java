@@ -148,7 +148,7 @@ abstract class TracedLinks {
         recording.close();
         TraceFile file = TraceFile.at(directory.resolve("trace.jsonl"));
         assertThat(file.fingerprint())
-                .contains(new TraceFile.Fingerprint(Optional.of("a run"), checksums.get(checksums.size() - 1), true));
+                .contains(new TraceFile.Fingerprint(Optional.of("a run"), checksums.getLast(), true));
         summary = file.read(entries::add);
         return entries.stream().map(TraceRecorderTest::describe).toList();
     }

@@ -83,7 +83,7 @@ class NodeJournalTest {
         journal.poll();
 
         assertThat(eventsOf(2)).containsExactly("1 started", "1 exited " + cause);
-        assertThat(events.get(events.size() - 1)).containsEntry("status", status);
+        assertThat(events.getLast()).containsEntry("status", status);
     }
 
     @ParameterizedTest
@@ -91,12 +91,11 @@ class NodeJournalTest {
     void recordsThatARestartedBrokerWasStoppedBeforeItResponded(int node, boolean served, boolean starting) {
         responded = served;
         cluster.node(node).stop();
-        assertThat(events.get(events.size() - 1)).doesNotContainKey("starting");
+        assertThat(events.getLast()).doesNotContainKey("starting");
 
         cluster.node(node).start();
         cluster.node(node).stop();
-        assertThat(events.get(events.size() - 1).getOrDefault("starting", false))
-                .isEqualTo(starting);
+        assertThat(events.getLast().getOrDefault("starting", false)).isEqualTo(starting);
     }
 
     @Test

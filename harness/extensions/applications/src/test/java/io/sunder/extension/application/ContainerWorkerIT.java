@@ -52,7 +52,7 @@ class ContainerWorkerIT {
         assumeTrue(SimulatorJdk.find().isPresent(), SimulatorJdk::advice);
         image = System.getProperty("sunder.jdk.image");
         if (image == null) {
-            image = CommandOutput.withoutErrors(List.of("../../../.ci/base-image", "--jdk"))
+            image = CommandOutput.withoutErrors(List.of("../../../.ci/base-image"))
                     .text();
         }
         assertThat(image).as("the image that .ci/base-image builds").isNotBlank();

@@ -41,7 +41,7 @@ public final class CopyApplication {
             while (true) {
                 for (var record : consumer.poll(Duration.ofMillis(200))) {
                     if (!record.value().endsWith(arguments[0])) {
-                        var unused = producer.send(new ProducerRecord<>("out", "{\"n\": " + record.value() + "}"));
+                        var _ = producer.send(new ProducerRecord<>("out", "{\"n\": " + record.value() + "}"));
                     }
                 }
                 producer.flush();

@@ -37,6 +37,7 @@ public final class LedgerApplication {
         static final String VALUE = CompletableFuture.supplyAsync(() -> "ready").join();
     }
 
+    @SuppressWarnings("restricted") // loads a native library, which a simulation must refuse
     public static void main(String[] arguments) throws Exception {
         switch (arguments[0]) {
             case "initializer" -> SEEN.add(Waits.VALUE);
@@ -103,7 +104,7 @@ public final class LedgerApplication {
         while (true) {
             for (var record : consumer.poll(Duration.ofMillis(200))) {
                 if (SEEN.add(record.value())) {
-                    var unused = worker.submit(() -> Files.writeString(
+                    var _ = worker.submit(() -> Files.writeString(
                             ledger, record.value() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND));
                 }
             }
@@ -117,7 +118,7 @@ public final class LedgerApplication {
             while (true) {
                 var records = consumer.poll(Duration.ofMillis(200));
                 for (var record : records) {
-                    var unused = producer.send(new ProducerRecord<>("first", record.key(), record.value()));
+                    var _ = producer.send(new ProducerRecord<>("first", record.key(), record.value()));
                     producer.send(new ProducerRecord<>("second", record.key(), record.value()))
                             .get();
                 }

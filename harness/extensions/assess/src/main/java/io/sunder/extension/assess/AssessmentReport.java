@@ -185,11 +185,11 @@ public final class AssessmentReport {
                             row.scenario().remarks().stream())
                     .flatMap(Function.identity())
                     .forEach(text -> namesByText
-                            .computeIfAbsent(text, unused -> new ArrayList<>())
+                            .computeIfAbsent(text, _ -> new ArrayList<>())
                             .add(row.name()));
         }
         notApplicable.forEach((name, reason) -> namesByText
-                .computeIfAbsent("not applicable, since " + reason, unused -> new ArrayList<>())
+                .computeIfAbsent("not applicable, since " + reason, _ -> new ArrayList<>())
                 .add(name));
         List<String> lines = new ArrayList<>();
         if (rows.stream().anyMatch(row -> Column.LOST.cell(row).endsWith("*"))) {

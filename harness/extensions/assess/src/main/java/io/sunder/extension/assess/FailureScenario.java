@@ -65,7 +65,7 @@ final class FailureScenario {
         this.base = Placement.assign(
                 failure.aim().isPresent() ? AimedClients.add(trial, cluster) : cluster,
                 trial.zone().map(new ZoneLayout(configuration)::brokersIn).orElse(List.of()));
-        this.subject = base.topics().get(base.topics().size() - 1);
+        this.subject = base.topics().getLast();
     }
 
     Trial trial() {

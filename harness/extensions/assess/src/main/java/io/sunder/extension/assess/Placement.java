@@ -55,8 +55,8 @@ final class Placement {
             List<String> used = new ArrayList<>();
             while (replicas.size() < topic.replicationFactor()) {
                 Integer next = Collections.min(
-                        free, Comparator.comparing(id -> Collections.frequency(used, racks.get(id - 1))));
-                free.remove(next);
+                        free, Comparator.comparingInt(id -> Collections.frequency(used, racks.get(id - 1))));
+                free.remove(/* element */ next);
                 replicas.add(next);
                 used.add(racks.get(next - 1));
             }

@@ -27,7 +27,7 @@ record Trial(Failure failure, Configuration configuration, boolean namesTopic, O
         List<TopicSpec> topics = configuration.scenario().topics();
         List<TopicSpec> subjects = failure.concernsTopics()
                 ? topics
-                : List.of(Collections.max(topics, Comparator.comparing(TopicSpec::replicationFactor)));
+                : List.of(Collections.max(topics, Comparator.comparingInt(TopicSpec::replicationFactor)));
         ZoneLayout zones = new ZoneLayout(configuration);
         List<Optional<String>> failed = failure.failsZone() && zones.names().size() > 1
                 ? zones.differing().stream().map(Optional::of).toList()

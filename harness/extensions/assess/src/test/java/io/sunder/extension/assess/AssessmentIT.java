@@ -47,7 +47,7 @@ class AssessmentIT {
     private Path directory;
 
     /** A configuration, the failure that exposes it, its worst harm, and the start of its advice. */
-    private record Case(String name, List<String> files, String failure, Harm harm, String advice) {
+    record Case(String name, List<String> files, String failure, Harm harm, String advice) {
         @Override
         public String toString() {
             return name;

@@ -38,7 +38,7 @@ public final class DefaultRuntime {
             return simulated;
         }
         HuntSettings real = settings.apply(Runtimes.byDefault());
-        var unused = Episodes.of(real);
+        var _ = Episodes.of(real);
         console.result("note       hunting on " + real.runtime().nodes()
                 + ", which is slower than simulation and does not replay exactly: "
                 + obstacle.get());
@@ -52,7 +52,7 @@ public final class DefaultRuntime {
             return Optional.of("the hunt in " + simulated.directory() + " was started on real nodes");
         }
         try {
-            var unused = Episodes.of(simulated);
+            var _ = Episodes.of(simulated);
         } catch (ScenarioException | UsageException e) {
             return Optional.of("the target, a feature or a fault cannot be simulated");
         }

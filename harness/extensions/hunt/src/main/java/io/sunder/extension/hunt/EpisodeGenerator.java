@@ -261,7 +261,8 @@ final class EpisodeGenerator implements Episodes {
         if (template.backgroundPercent() > 0) {
             return new PlannedFault(0, slowdown * END_MS, template.name(), random.nextLong());
         }
-        int startMs = Math.min(random.nextInt(START_WINDOW_MS), random.nextInt(START_WINDOW_MS));
+        int firstDrawMs = random.nextInt(START_WINDOW_MS);
+        int startMs = Math.min(firstDrawMs, random.nextInt(START_WINDOW_MS));
         int durationMs = Math.min(random.nextInt(300, 3_000), END_MS - startMs);
         return new PlannedFault(slowdown * startMs, slowdown * durationMs, template.name(), random.nextLong());
     }

@@ -274,8 +274,7 @@ final class ScenarioEpisodes implements Episodes {
             Condition start = faults.isEmpty()
                     ? new Condition.Acked(1)
                     : new Condition.Reached(
-                            Condition.Stage.HEALED,
-                            faults.get(faults.size() - 1).id());
+                            Condition.Stage.HEALED, faults.getLast().id());
             boolean stalled =
                     faults.stream().anyMatch(earlier -> earlier.effects().include(Effect.CRASH));
             Duration maxWait = stalled ? ScenarioTemplates.SESSION_EXPIRY : MAX_EVENT_WAIT;

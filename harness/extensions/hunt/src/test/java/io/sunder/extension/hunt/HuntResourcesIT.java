@@ -75,7 +75,7 @@ class HuntResourcesIT {
         assertThat(ByteBufAllocator.DEFAULT)
                 .as("the allocator that .ci/nightly soak selects")
                 .isSameAs(UnpooledByteBufAllocator.DEFAULT);
-        var unused = new HttpResponseEncoder(); // allocates constants that are never released
+        var _ = new HttpResponseEncoder(); // allocates constants that are never released
         return UnpooledByteBufAllocator.DEFAULT.metric();
     }
 

@@ -159,9 +159,7 @@ class TopicFaultsTest {
                 .collect(Collectors.toSet());
         assertEquals(Set.of(0, 2, 3), sizes, "0 is a cancellation");
         Optional<List<Integer>> original = Optional.of(List.of(1, 2, 3));
-        assertEquals(
-                Map.of("orders-0", original, "orders-1", original),
-                administrator.moves.get(administrator.moves.size() - 1));
+        assertEquals(Map.of("orders-0", original, "orders-1", original), administrator.moves.getLast());
         assertTrue(fault.witness().isPresent());
     }
 

@@ -107,7 +107,7 @@ final class ForgottenExpansions {
                 .filter(applied -> applied.partitionEpoch() == state.partitionEpoch())
                 .dropWhile(applied -> !applied.fromResponse())
                 .filter(again -> !again.fromResponse())
-                .forEach(again -> resets.computeIfAbsent(partition, unused -> new ArrayList<>())
+                .forEach(again -> resets.computeIfAbsent(partition, _ -> new ArrayList<>())
                         .add(new IsrReset(state, eventsBefore, again)));
     }
 

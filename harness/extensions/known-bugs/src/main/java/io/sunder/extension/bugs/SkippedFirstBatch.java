@@ -63,7 +63,7 @@ final class SkippedFirstBatch implements Recognizer {
                         .allMatch(batch -> batch.producerEpoch() == rejection.producerEpoch()
                                 && partition.rowOf(batch).stream()
                                         .anyMatch(row -> records.invoked(rejection.row()) < records.invoked(row)))
-                && earlier.get(earlier.size() - 1).sequence() > 0
-                && partition.log().isCompleteBefore(earlier.get(earlier.size() - 1));
+                && earlier.getLast().sequence() > 0
+                && partition.log().isCompleteBefore(earlier.getLast());
     }
 }

@@ -105,7 +105,7 @@ final class SkippedFirstBatches {
     }
 
     private ReceivedBatches replica(int broker, Part part) {
-        return replicas.computeIfAbsent(new ReplicaId(broker, part.partition()), unused -> new ReceivedBatches());
+        return replicas.computeIfAbsent(new ReplicaId(broker, part.partition()), _ -> new ReceivedBatches());
     }
 
     private static void onFetched(ReceivedBatches replica, FetchApi.Result result) {

@@ -107,7 +107,7 @@ final class SkippedOffsetMarkers {
         if (body instanceof GroupApi.Request request && request.api().equals(ApiKeys.TXN_OFFSET_COMMIT.name)) {
             openSince.putIfAbsent(request.producerId(), message.eventsBefore());
             Map<String, Long> offsets = sentOffsets.computeIfAbsent(
-                    new ProducerEpoch(request.producerId(), request.producerEpoch()), unused -> new HashMap<>());
+                    new ProducerEpoch(request.producerId(), request.producerEpoch()), _ -> new HashMap<>());
             request.partitions().forEach(sent -> offsets.put(cursor.historyName(sent.partition()), sent.offset()));
         } else if (body instanceof TransactionApi.Request request
                 && request.api().equals(ApiKeys.END_TXN.name)) {
@@ -162,6 +162,6 @@ final class SkippedOffsetMarkers {
     }
 
     private Set<String> outagesOf(Ending ending) {
-        return outages.computeIfAbsent(ending, unused -> new HashSet<>());
+        return outages.computeIfAbsent(ending, _ -> new HashSet<>());
     }
 }

@@ -144,7 +144,7 @@ final class TransactionMarkers {
             log.transactional()
                     .forEach(batch -> transactionOf(batch)
                             .ifPresent(id -> batchesByTransaction
-                                    .computeIfAbsent(id, unused -> new ArrayList<>())
+                                    .computeIfAbsent(id, _ -> new ArrayList<>())
                                     .add(batch)));
         }
         return batchesByTransaction.getOrDefault(transaction, List.of()).stream();

@@ -160,7 +160,7 @@ class RealFindingsTest {
         AtomicInteger index = new AtomicInteger();
         String history = Pattern.compile("(?<=\"index\":)[0-9]+")
                 .matcher(Files.readString(Path.of("../../../histories/examples/kafka-missed-epoch.jsonl")))
-                .replaceAll(unused -> Integer.toString(index.getAndIncrement()));
+                .replaceAll(_ -> Integer.toString(index.getAndIncrement()));
         String tested = "{'tested':{'broker':{'name':'kafka','version':'4.4.0'}},".replace('\'', '"');
         Path file = Files.writeString(
                 directory.resolve("history.jsonl"),

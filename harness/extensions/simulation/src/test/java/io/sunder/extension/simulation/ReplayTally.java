@@ -61,7 +61,7 @@ public final class ReplayTally {
         }
         progress.accept("seed " + seed + " (" + description + "): " + result + "; " + counts());
         if (!differences.isEmpty()) {
-            progress.accept(problems.get(problems.size() - 1));
+            progress.accept(problems.getLast());
         }
     }
 

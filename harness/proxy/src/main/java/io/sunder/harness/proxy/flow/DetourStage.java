@@ -267,7 +267,7 @@ final class DetourStage extends FlowStage {
                 closed();
             }
 
-            /** A reset closes both sockets of Toxiproxy, and the other direction's may be noticed first. */
+            // A reset closes both sockets of Toxiproxy, and the other direction's may be noticed first.
             private void closed() {
                 opposite.detour().filter(DetourStage::resets).ifPresent(DetourStage::closeExit);
                 closeExit();

@@ -161,13 +161,13 @@ public final class FrameCopy {
             length(type instanceof CompactArrayOf, count -> repeat(count, () -> value(element)));
         } else if (type instanceof TaggedFields) {
             varint(count -> repeat(count, () -> varint(tag -> varint(size -> copy(size, () -> {})))));
-        } else if (type == Type.STRING || type == Type.NULLABLE_STRING) {
+        } else if (type.equals(Type.STRING) || type.equals(Type.NULLABLE_STRING)) {
             copy(Short.BYTES, () -> copy(Math.max(0, copy.getShort(copy.position() - Short.BYTES)), () -> {}));
         } else if (COMPACT_BYTES.contains(type)) {
             length(true, size -> copy(Math.max(0, size), () -> {}));
-        } else if (type == Type.RECORDS || type == Type.NULLABLE_RECORDS) {
+        } else if (type.equals(Type.RECORDS) || type.equals(Type.NULLABLE_RECORDS)) {
             records(false);
-        } else if (type == Type.COMPACT_RECORDS || type == Type.COMPACT_NULLABLE_RECORDS) {
+        } else if (type.equals(Type.COMPACT_RECORDS) || type.equals(Type.COMPACT_NULLABLE_RECORDS)) {
             records(true);
         } else {
             steps.clear();

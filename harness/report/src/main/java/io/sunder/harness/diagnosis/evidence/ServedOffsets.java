@@ -46,7 +46,7 @@ public final class ServedOffsets {
             fetched.partitions().stream()
                     .filter(result -> result.error().equals(MessageBody.NO_ERROR))
                     .forEach(result -> responses
-                            .computeIfAbsent(cursor.historyName(result.partition()), unused -> new ArrayList<>())
+                            .computeIfAbsent(cursor.historyName(result.partition()), _ -> new ArrayList<>())
                             .add(new Served(
                                     message.fromNode(),
                                     message.eventsBefore(),

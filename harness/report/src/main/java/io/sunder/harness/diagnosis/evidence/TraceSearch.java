@@ -113,7 +113,7 @@ public final class TraceSearch {
                         .map(MessageBody.Part::partition)
                         .distinct()
                         .forEach(name -> accept.accept(
-                                byPartition.computeIfAbsent(cursor.historyName(name), unused -> create.apply(name)),
+                                byPartition.computeIfAbsent(cursor.historyName(name), _ -> create.apply(name)),
                                 cursor));
             }
         });

@@ -268,7 +268,7 @@ public final class CrashSweep {
         int middle = (window.first().number() + window.last().number()) / 2;
         Stream<CrashPoint> inside = window.points().stream()
                 .filter(real::canTry)
-                .sorted(Comparator.comparing(point -> Math.abs(point.number() - middle)));
+                .sorted(Comparator.comparingInt(point -> Math.abs(point.number() - middle)));
         List<CrashPoint> candidates = Stream.concat(inside, before).toList();
         if (candidates.isEmpty()) {
             return "simulation only: no request is near this window";

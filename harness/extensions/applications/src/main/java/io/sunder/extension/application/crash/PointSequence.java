@@ -90,7 +90,7 @@ final class PointSequence {
                 .forEach((entry, count) -> {
                     if (count >= MIN_RECURRENCES && !entry.getValue().isEmpty()) {
                         regularPlaces
-                                .computeIfAbsent(entry.getKey(), unused -> new HashSet<>())
+                                .computeIfAbsent(entry.getKey(), _ -> new HashSet<>())
                                 .add(entry.getValue());
                     }
                 });
@@ -181,13 +181,15 @@ final class PointSequence {
         chosen.addAll(firstOfEachKind(scheduled.stream()
                 .filter(point -> !triedSites.contains(site(point)))
                 .toList()));
-        return chosen.stream().sorted(Comparator.comparing(CrashPoint::number)).toList();
+        return chosen.stream()
+                .sorted(Comparator.comparingInt(CrashPoint::number))
+                .toList();
     }
 
     private List<CrashPoint> firstOfEachKind(List<CrashPoint> points) {
         Map<Kind, List<CrashPoint>> byKind = new HashMap<>();
         for (CrashPoint point : points) {
-            List<CrashPoint> taken = byKind.computeIfAbsent(kind(point), unused -> new ArrayList<>());
+            List<CrashPoint> taken = byKind.computeIfAbsent(kind(point), _ -> new ArrayList<>());
             if (taken.size() < Math.min(MAX_PER_INPUT, perInput(point))
                     && taken.stream().allMatch(first -> first.instance() == point.instance())) {
                 taken.add(point);

@@ -205,7 +205,7 @@ record SweepReport(
                     "offsets are committed too rarely to try a commit while sends are slow; commit at least every 30 s");
         }
         if (recorded.size() == CrashPointLog.LIMIT
-                && schedule.situationOf(recorded.get(recorded.size() - 1)).phase() != SweepSchedule.Phase.REST) {
+                && schedule.situationOf(recorded.getLast()).phase() != SweepSchedule.Phase.REST) {
             lines.add("only the first " + CrashPointLog.LIMIT + " points were recorded; lower 'rate' or 'time-limit'");
         }
         return List.copyOf(lines);
@@ -236,7 +236,7 @@ record SweepReport(
         Optional<CrashPoint> start = windows.stream()
                 .map(Window::first)
                 .findFirst()
-                .or(() -> results.keySet().stream().min(Comparator.comparing(CrashPoint::number)));
+                .or(() -> results.keySet().stream().min(Comparator.comparingInt(CrashPoint::number)));
         if (start.isEmpty()) {
             return List.of();
         }

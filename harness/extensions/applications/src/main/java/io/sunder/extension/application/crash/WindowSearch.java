@@ -36,7 +36,7 @@ final class WindowSearch {
         }
 
         CrashPoint last() {
-            return points.get(points.size() - 1);
+            return points.getLast();
         }
     }
 

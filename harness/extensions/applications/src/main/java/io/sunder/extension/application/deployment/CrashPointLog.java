@@ -142,7 +142,7 @@ public final class CrashPointLog {
         int occurrence = occurrences.merge(Map.entry(instance, description), 1, Integer::sum);
         boolean followsFetch = !after && fetched.remove(instance);
         Row first = new Row(Optional.empty(), effect.text(), 1);
-        String place = rows.merge(instance, first, (row, unused) -> after ? row : row.next(effect.text()))
+        String place = rows.merge(instance, first, (row, _) -> after ? row : row.next(effect.text()))
                 .place();
         if (schedule.isPresent() && points.size() < LIMIT) {
             long nanos = System.nanoTime() - schedule.get().startNanos;

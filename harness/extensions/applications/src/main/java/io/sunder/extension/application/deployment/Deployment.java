@@ -67,7 +67,7 @@ public final class Deployment implements AutoCloseable {
         if (application.programs().stream()
                 .anyMatch(program -> program.launch().image().isEmpty())) {
             // Witnesses and fixed addresses need this list, so fail now if the system has none.
-            var unused = environment.host().connections();
+            var _ = environment.host().connections();
         }
         boolean hasImages = application.launches().stream()
                 .anyMatch(launch -> launch.image().isPresent());
@@ -91,7 +91,7 @@ public final class Deployment implements AutoCloseable {
                     listener));
         }
         this.instances = List.copyOf(prepared);
-        var unused = supervisor.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = supervisor.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private ApplicationContainers prepareContainers(ApplicationNetwork network) {

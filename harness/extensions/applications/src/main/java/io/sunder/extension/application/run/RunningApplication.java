@@ -187,7 +187,7 @@ final class RunningApplication implements AutoCloseable {
         var consuming = activity().snapshot().consuming();
         return deployment.all().stream()
                 .min(Comparator.comparing((ApplicationInstance instance) -> instance.starts() == 0)
-                        .thenComparing(instance -> -instance.failures())
+                        .thenComparingInt(instance -> -instance.failures())
                         .thenComparing(ApplicationInstance::isAlive)
                         .thenComparing(instance -> consuming.contains(instance.name()))
                         .thenComparing(ApplicationInstance::age))

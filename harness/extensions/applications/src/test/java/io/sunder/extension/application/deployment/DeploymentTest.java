@@ -54,7 +54,7 @@ class DeploymentTest {
     private Deployment start(String keys, IntUnaryOperator port) {
         created.add(Deployments.start(
                 Deployments.environment(keys, directory, port), (instance, change) -> changes.add(change.state())));
-        return created.get(created.size() - 1);
+        return created.getLast();
     }
 
     private static void await(BooleanSupplier condition) {

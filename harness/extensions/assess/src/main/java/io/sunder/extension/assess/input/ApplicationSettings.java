@@ -88,7 +88,7 @@ final class ApplicationSettings {
                     } else if (SPRING_PREFIX.matcher(entry.name.prefix()).matches()) {
                         ofSpring.add(entry);
                     } else {
-                        byPrefix.computeIfAbsent(entry.name.prefix(), unused -> new ArrayList<>())
+                        byPrefix.computeIfAbsent(entry.name.prefix(), _ -> new ArrayList<>())
                                 .add(entry);
                     }
                 }));

@@ -54,7 +54,7 @@ record Container(
                 .anyMatch(directory -> ephemeral.entrySet().stream()
                         .filter(mount -> (directory.strip() + "/")
                                 .startsWith(mount.getKey().replaceFirst("/?$", "/")))
-                        .max(Comparator.comparing(mount -> mount.getKey().length()))
+                        .max(Comparator.comparingInt(mount -> mount.getKey().length()))
                         .map(Map.Entry::getValue)
                         .orElse(false));
     }

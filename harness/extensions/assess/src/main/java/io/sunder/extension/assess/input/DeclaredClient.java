@@ -88,7 +88,7 @@ record DeclaredClient(Map<String, DeclaredSetting> settings, boolean transaction
             throw new ScenarioException(
                     settings.entrySet().stream()
                             .filter(setting -> problem.contains(setting.getKey()))
-                            .min(Comparator.comparing(setting -> problem.indexOf(setting.getKey())))
+                            .min(Comparator.comparingInt(setting -> problem.indexOf(setting.getKey())))
                             .map(setting -> setting.getValue().origin())
                             .orElse(origin),
                     "Kafka's Java client rejects these settings: " + problem);

@@ -90,7 +90,7 @@ final class DeclaredCluster {
     final Notes notes = new Notes();
 
     void mention(Risk risk, DeclaredSetting value) {
-        mentions.computeIfAbsent(risk, unused -> new ArrayList<>()).add(value);
+        mentions.computeIfAbsent(risk, _ -> new ArrayList<>()).add(value);
     }
 
     static ScenarioException usesZooKeeper(String origin) {

@@ -338,7 +338,7 @@ final class DeploymentScenario {
             move(
                     others,
                     chosen,
-                    Comparator.comparingDouble(share).thenComparing(node -> -all.getOrDefault(node.zone(), 0L)));
+                    Comparator.comparingDouble(share).thenComparingLong(node -> -all.getOrDefault(node.zone(), 0L)));
         }
         if (others.isEmpty()) {
             return controllers;
@@ -389,7 +389,7 @@ final class DeploymentScenario {
                     others,
                     chosen,
                     Comparator.<Node, Long>comparing(node -> taken.getOrDefault(node.zone(), 0L))
-                            .thenComparing(node -> Collections.frequency(settings, values(node))));
+                            .thenComparingInt(node -> Collections.frequency(settings, values(node))));
         }
         return chosen;
     }

@@ -36,7 +36,7 @@ final class Notes {
 
     /** Adds a name to the list of those that are ignored for one reason. */
     void ignored(String name, String reason) {
-        ignoredByReason.computeIfAbsent(reason, unused -> new TreeSet<>()).add(name);
+        ignoredByReason.computeIfAbsent(reason, _ -> new TreeSet<>()).add(name);
     }
 
     List<Note> list() {

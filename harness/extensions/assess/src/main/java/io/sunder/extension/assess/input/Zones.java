@@ -90,7 +90,7 @@ record Zones(List<String> named, boolean spread, boolean setsRack) {
                     .map(Node::zone)
                     .toList();
             placed.add(node.in(
-                    Collections.min(possible, Comparator.comparing(zone -> Collections.frequency(used, zone)))));
+                    Collections.min(possible, Comparator.comparingInt(zone -> Collections.frequency(used, zone)))));
         }
         return placed;
     }
@@ -109,8 +109,7 @@ record Zones(List<String> named, boolean spread, boolean setsRack) {
                 .map(node -> node.find(RACK)
                         .map(rack -> rack.resolved(RACK).value())
                         .filter(rack -> !rack.isEmpty())
-                        .map(rack ->
-                                rename ? names.computeIfAbsent(rack, unused -> "zone-" + (names.size() + 1)) : rack)
+                        .map(rack -> rename ? names.computeIfAbsent(rack, _ -> "zone-" + (names.size() + 1)) : rack)
                         .map(rack -> node.with(new Zones(List.of(rack), false, true)))
                         .orElse(node))
                 .toList();

@@ -43,7 +43,7 @@ final class ChangeReport {
         @Override
         public int compareTo(Line other) {
             return Comparator.comparing(Line::source)
-                    .thenComparing(Line::number)
+                    .thenComparingInt(Line::number)
                     .compare(this, other);
         }
 

@@ -85,7 +85,7 @@ record ChangedLines(
             ClassNode type = new ClassNode();
             new ClassReader(bytes).accept(type, ClassReader.SKIP_FRAMES);
             String source = withPackage ? source(type) : FilenameUtils.getName(source(type));
-            classes.computeIfAbsent(source, unused -> new ArrayList<>()).add(type);
+            classes.computeIfAbsent(source, _ -> new ArrayList<>()).add(type);
         }
         return classes;
     }

@@ -71,7 +71,7 @@ final class SourceLines {
         StringBuilder line = new StringBuilder();
         for (AbstractInsnNode instruction : method.instructions) {
             if (instruction instanceof LineNumberNode number) {
-                line = own.computeIfAbsent(number.line, unused -> new StringBuilder());
+                line = own.computeIfAbsent(number.line, _ -> new StringBuilder());
             } else if (instruction.getOpcode() >= 0) {
                 line.append(instruction.getOpcode())
                         .append(' ')
@@ -79,7 +79,7 @@ final class SourceLines {
                         .append(';');
             }
         }
-        own.forEach((number, code) -> lines.computeIfAbsent(number, unused -> new TreeSet<>())
+        own.forEach((number, code) -> lines.computeIfAbsent(number, _ -> new TreeSet<>())
                 .add(INCIDENTAL.matcher(code).replaceAll("")));
     }
 
@@ -106,26 +106,19 @@ final class SourceLines {
     }
 
     private static Object operands(AbstractInsnNode instruction, MethodNode method) {
-        if (instruction instanceof MethodInsnNode call) {
-            return call.owner + "." + call.name + call.desc;
-        } else if (instruction instanceof FieldInsnNode field) {
-            return field.owner + "." + field.name;
-        } else if (instruction instanceof InvokeDynamicInsnNode call) {
-            return Arrays.toString(call.bsmArgs);
-        } else if (instruction instanceof VarInsnNode variable) {
-            return variableName(variable, method);
-        } else if (instruction instanceof LdcInsnNode constant) {
-            return constant.cst;
-        } else if (instruction instanceof IntInsnNode number) {
-            return number.operand;
-        } else if (instruction instanceof IincInsnNode increment) {
-            return increment.incr;
-        } else if (instruction instanceof LookupSwitchInsnNode choice) {
-            return choice.keys;
-        } else if (instruction instanceof TableSwitchInsnNode choice) {
-            return choice.min + ".." + choice.max;
-        }
-        return instruction instanceof TypeInsnNode type ? type.desc : "";
+        return switch (instruction) {
+            case MethodInsnNode call -> call.owner + "." + call.name + call.desc;
+            case FieldInsnNode field -> field.owner + "." + field.name;
+            case InvokeDynamicInsnNode call -> Arrays.toString(call.bsmArgs);
+            case VarInsnNode variable -> variableName(variable, method);
+            case LdcInsnNode constant -> constant.cst;
+            case IntInsnNode number -> number.operand;
+            case IincInsnNode increment -> increment.incr;
+            case LookupSwitchInsnNode choice -> choice.keys;
+            case TableSwitchInsnNode choice -> choice.min + ".." + choice.max;
+            case TypeInsnNode type -> type.desc;
+            default -> "";
+        };
     }
 
     /** The scope of a variable starts after the instruction that assigns it. */
@@ -171,7 +164,7 @@ final class SourceLines {
     /** Returns one character for each line, so that two versions can be compared as strings. */
     private static String asText(SortedMap<Integer, SortedSet<String>> lines, Map<Set<String>, Character> symbols) {
         StringBuilder text = new StringBuilder();
-        lines.values().forEach(code -> text.append(symbols.computeIfAbsent(code, unused -> (char) symbols.size())));
+        lines.values().forEach(code -> text.append(symbols.computeIfAbsent(code, _ -> (char) symbols.size())));
         return text.toString();
     }
 
@@ -183,18 +176,18 @@ final class SourceLines {
             new StringsComparator(before, after).getScript().visit(new CommandVisitor<>() {
                 @Override
                 public void visitKeepCommand(Character line) {
-                    Hunk last = hunks.get(hunks.size() - 1);
+                    Hunk last = hunks.getLast();
                     hunks.add(new Hunk(last.start + last.added.length() + 1, new StringBuilder(), new StringBuilder()));
                 }
 
                 @Override
                 public void visitInsertCommand(Character line) {
-                    hunks.get(hunks.size() - 1).added.append(line);
+                    hunks.getLast().added.append(line);
                 }
 
                 @Override
                 public void visitDeleteCommand(Character line) {
-                    hunks.get(hunks.size() - 1).removed.append(line);
+                    hunks.getLast().removed.append(line);
                 }
             });
             return hunks;

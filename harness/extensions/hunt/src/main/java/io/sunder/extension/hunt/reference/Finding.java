@@ -45,7 +45,7 @@ record Finding(Manifestation manifestation, Map<AnomalyKind, Long> sizes) {
             Map<Manifestation, Map<String, Long>> split = new LinkedHashMap<>();
             group.counts()
                     .forEach((partition, count) -> split.computeIfAbsent(
-                                    Manifestation.of(group, partition, groups), unused -> new HashMap<>())
+                                    Manifestation.of(group, partition, groups), _ -> new HashMap<>())
                             .put(partition, count));
             split.forEach((manifestation, counts) -> parts.add(new Part(manifestation, group.withCounts(counts))));
         }
@@ -55,7 +55,7 @@ record Finding(Manifestation manifestation, Map<AnomalyKind, Long> sizes) {
     /** Returns one finding for each manifestation. */
     static List<Finding> of(List<Part> parts) {
         Map<Manifestation, Map<AnomalyKind, Long>> sizes = new LinkedHashMap<>();
-        parts.forEach(part -> sizes.computeIfAbsent(part.manifestation, unused -> new HashMap<>())
+        parts.forEach(part -> sizes.computeIfAbsent(part.manifestation, _ -> new HashMap<>())
                 .merge(part.anomaly(), part.group.count(), Long::sum));
         return sizes.entrySet().stream()
                 .map(each -> new Finding(each.getKey(), each.getValue()))

@@ -44,7 +44,7 @@ final class Questions {
     void add(Question question, FindingAttribution saved) {
         all.add(question);
         scenariosByCause
-                .computeIfAbsent(question.cause, unused -> new LinkedHashSet<>())
+                .computeIfAbsent(question.cause, _ -> new LinkedHashSet<>())
                 .add(question.scenario);
         if (saved.kind() == ReferenceAnswer.REGRESSION) {
             question.answer = ReferenceAnswer.REGRESSION;

@@ -58,7 +58,7 @@ record ReferenceCache(List<Entry> scenarios) {
     List<ComparedRun> ofReference(String fingerprint) {
         return entries(fingerprint)
                 .map(Entry::ofReference)
-                .max(Comparator.comparing(List::size))
+                .max(Comparator.comparingInt(List::size))
                 .orElse(List.of());
     }
 

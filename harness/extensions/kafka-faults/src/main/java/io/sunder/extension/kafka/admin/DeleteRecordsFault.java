@@ -138,7 +138,7 @@ public record DeleteRecordsFault(String target, boolean wholeTopic, int keep) im
                         .removeIf(start -> start.getValue() < Objects.requireNonNull(offsets.get(start.getKey())));
                 proof = starts.entrySet().stream()
                         .findFirst()
-                        .filter(unused -> starts.size() == offsets.size())
+                        .filter(_ -> starts.size() == offsets.size())
                         .map(start -> "the log of " + start.getKey()
                                 + " started at offset " + start.getValue()
                                 + (starts.size() > 1 ? ", and " + (starts.size() - 1) + " more had lost records" : ""));

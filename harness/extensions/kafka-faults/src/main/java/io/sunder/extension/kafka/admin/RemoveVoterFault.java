@@ -57,7 +57,7 @@ public record RemoveVoterFault(Selector nodes) implements Fault {
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         return Optional.of(new VoterInjection(context, nodes.ids(), RETRY_BACKOFF) {
-            /** Without a request of this fault, another one has removed the voters. */
+            // Without a request of this fault, another one has removed the voters.
             private volatile boolean requested;
 
             @Override

@@ -69,7 +69,7 @@ final class RemovedRecords implements AutoCloseable {
     }
 
     private Optional<String> removal(String replica, LogHead head) {
-        LogHead first = firstSeen.computeIfAbsent(replica, unused -> head);
+        LogHead first = firstSeen.computeIfAbsent(replica, _ -> head);
         if (head.emptyOffsets > first.emptyOffsets) {
             return Optional.of(
                     "compaction removed " + (head.emptyOffsets - first.emptyOffsets) + " record(s) of " + replica);

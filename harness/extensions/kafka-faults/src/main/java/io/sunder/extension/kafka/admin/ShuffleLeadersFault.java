@@ -143,7 +143,7 @@ public record ShuffleLeadersFault(String topic, Duration every, List<String> exc
             List<Integer> order = new ArrayList<>(roles.replicas(partition));
             List<Integer> drawn =
                     new Selector.ByPartitionRole(Selector.PartitionRole.ISR_FOLLOWER, partition).resolve(roles, random);
-            if (drawn.isEmpty() || !order.remove(drawn.get(0))) {
+            if (drawn.isEmpty() || !order.remove(/* element */ drawn.getFirst())) {
                 return Optional.empty();
             }
             order.add(0, drawn.get(0));

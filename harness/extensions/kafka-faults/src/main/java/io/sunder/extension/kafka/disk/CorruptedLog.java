@@ -46,7 +46,7 @@ final class CorruptedLog {
             return Optional.empty();
         }
         if (where == Where.INDEX) {
-            return index(segments.file(bases.get(bases.size() - 1), LogSegments.INDEX), how);
+            return index(segments.file(bases.getLast(), LogSegments.INDEX), how);
         }
         Optional<Batch> batch = batch(bases, where);
         return batch.isPresent() ? Optional.of(damage(batch.get(), how)) : Optional.empty();

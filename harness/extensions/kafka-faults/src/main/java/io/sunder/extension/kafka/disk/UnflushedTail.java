@@ -37,7 +37,7 @@ final class UnflushedTail {
         if (baseOffsets.isEmpty()) {
             return false;
         }
-        try (FileRecords log = open(baseOffsets.get(baseOffsets.size() - 1))) {
+        try (FileRecords log = open(baseOffsets.getLast())) {
             return log.lastBatch()
                     .filter(batch -> batch.lastOffset() >= flushedOffset)
                     .isPresent();

@@ -28,7 +28,7 @@ class RemovedRecordsTest {
             List<Message> messages = offsets.stream()
                     .map(at -> new Message(at, Optional.empty(), false))
                     .toList();
-            long end = offsets.get(offsets.size() - 1) + 1;
+            long end = offsets.getLast() + 1;
             return offset < start
                     ? FetchResult.refused("OFFSET_OUT_OF_RANGE", true, offset)
                     : new FetchResult(Optional.empty(), false, start, end, messages, List.of(), List.of(), end);

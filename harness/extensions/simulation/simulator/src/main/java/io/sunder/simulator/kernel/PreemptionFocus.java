@@ -44,8 +44,8 @@ public final class PreemptionFocus {
 
     /** Returns whether the focus includes the current thread, and the site that it has reached. */
     boolean includes(SimulatedThread thread, int site) {
-        return byThread.computeIfAbsent(thread, unused -> threads.test(thread.thread()))
-                && bySite.computeIfAbsent(site, unused -> classes.test(classOfCurrentSite()));
+        return byThread.computeIfAbsent(thread, _ -> threads.test(thread.thread()))
+                && bySite.computeIfAbsent(site, _ -> classes.test(classOfCurrentSite()));
     }
 
     private static String classOfCurrentSite() {

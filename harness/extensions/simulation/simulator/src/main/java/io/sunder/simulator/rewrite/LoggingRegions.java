@@ -63,7 +63,7 @@ final class LoggingRegions {
             Instructions.beforeAbruptExit(type, method, Instructions.callWith(region, Isolation.class, "exitLogging"));
         }
         for (AbstractInsnNode exit : exits) {
-            calls.computeIfAbsent(exit, unused -> new InsnList())
+            calls.computeIfAbsent(exit, _ -> new InsnList())
                     .add(Instructions.callWith(region, Isolation.class, "exitLogging"));
         }
         calls.forEach((instruction, call) -> {

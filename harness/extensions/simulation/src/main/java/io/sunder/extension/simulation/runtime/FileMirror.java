@@ -99,7 +99,7 @@ final class FileMirror {
                 return FileVisitResult.CONTINUE;
             }
 
-            /** A local worker could not read this file either, or it is a cycle of links. */
+            // A local worker could not read this file either, or it is a cycle of links.
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException e) {
                 return FileVisitResult.CONTINUE;

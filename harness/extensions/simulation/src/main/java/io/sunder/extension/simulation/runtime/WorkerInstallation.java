@@ -171,7 +171,7 @@ public final class WorkerInstallation {
     /** Returns the class path of a target's nodes, and downloads and rewrites its jars on first use. */
     public synchronized NodeClassPath classPath(JvmTarget target, ClusterProgress steps) {
         progress = steps;
-        return targets.computeIfAbsent(target, unused -> {
+        return targets.computeIfAbsent(target, _ -> {
             List<Path> jars = target.jars(cacheDirectory, steps);
             List<Path> used = Stream.concat(Stream.of(NodeJar.in(cacheDirectory)), jars.stream())
                     .filter(jar ->
@@ -195,7 +195,7 @@ public final class WorkerInstallation {
     public synchronized List<String> client(List<Path> jars) {
         return clients.computeIfAbsent(
                 jars,
-                unused -> ClusterException.wrapIo(
+                _ -> ClusterException.wrapIo(
                                 "the client cannot be prepared for simulation",
                                 () -> cache.rewritten(jars, List.of(LibraryHooks.class), jar -> false))
                         .stream()
@@ -213,7 +213,7 @@ public final class WorkerInstallation {
     private String rewrittenPlugin(Path jar) {
         List<Path> rewritten = ClusterException.wrapIo(
                 jar + " cannot be prepared for simulation",
-                () -> cache.rewritten(List.of(jar), List.of(LibraryHooks.class, ProcessLog.class), unused -> false));
+                () -> cache.rewritten(List.of(jar), List.of(LibraryHooks.class, ProcessLog.class), _ -> false));
         return rewritten.get(0).toString();
     }
 

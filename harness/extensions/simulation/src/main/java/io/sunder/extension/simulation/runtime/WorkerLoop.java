@@ -136,7 +136,7 @@ public final class WorkerLoop {
                 WorkerContext context = new WorkerContext(loaders, request)) {
             CoverageProbes.reset();
             Simulation simulation = new Simulation(request.seed(), trace);
-            simulation.service(WorkerContext.class, unused -> context);
+            simulation.service(WorkerContext.class, _ -> context);
             probes.create(directory).ifPresent(simulation::attach);
             Duration latency = SimulatedNetwork.of(simulation).latency();
             PrintStream console = new PrintStream(new LineSender(), true, StandardCharsets.UTF_8);
