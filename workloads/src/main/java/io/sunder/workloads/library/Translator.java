@@ -149,25 +149,19 @@ final class Translator {
     }
 
     private @Nullable Object translate(@Nullable Object value) {
-        switch (value) {
-            case Throwable error -> {
-                return exception(error);
-            }
-            case Optional<?> optional -> {
-                return optional.map(this::translate);
-            }
+        return switch (value) {
+            case null -> null;
+            case Throwable error -> exception(error);
+            case Optional<?> optional -> optional.map(this::translate);
             case Map<?, ?> map -> {
                 Map<Object, Object> copy = new LinkedHashMap<>();
                 map.forEach((key, entry) -> copy.put(translate(key), translate(entry)));
-                return copy;
+                yield copy;
             }
-            case Collection<?> elements -> {
-                return value instanceof Set ? new LinkedHashSet<>(elements(elements)) : elements(elements);
-            }
-            default -> {
-                return value == null || !isKafka(value.getClass()) ? value : copy(value);
-            }
-        }
+            case Set<?> set -> new LinkedHashSet<>(elements(set));
+            case Collection<?> elements -> elements(elements);
+            default -> isKafka(value.getClass()) ? copy(value) : value;
+        };
     }
 
     private List<Object> elements(Iterable<?> source) {

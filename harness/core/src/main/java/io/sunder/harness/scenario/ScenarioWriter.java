@@ -86,22 +86,18 @@ public final class ScenarioWriter {
 
     /** Renames the partitions in all scalars, in which they occur as words, as in {@code leader(orders-0)}. */
     private static Object renamed(Object value, Map<String, String> partitions) {
-        switch (value) {
+        return switch (value) {
             case Map<?, ?> mapping -> {
                 Map<Object, Object> copy = new LinkedHashMap<>();
                 mapping.forEach((key, inner) -> copy.put(renamed(key, partitions), renamed(inner, partitions)));
-                return copy;
+                yield copy;
             }
-            case List<?> list -> {
-                return list.stream().map(item -> renamed(item, partitions)).toList();
-            }
-            case String text -> {
-                return WORD.matcher(text).replaceAll(word -> partitions.getOrDefault(word.group(), word.group()));
-            }
-            default -> {
-                return value;
-            }
-        }
+            case List<?> list ->
+                list.stream().map(item -> renamed(item, partitions)).toList();
+            case String text ->
+                WORD.matcher(text).replaceAll(word -> partitions.getOrDefault(word.group(), word.group()));
+            case null, default -> value;
+        };
     }
 
     private static List<Map<String, Object>> faults(Scenario scenario) {
