@@ -121,7 +121,8 @@ public record Decision(Result result, String label, String sentence, boolean dam
                 sample.map(drawn -> counted(drawn.episodes().size(), "episode")).orElse(counted(runs.size(), "run"));
         List<RunItem> losing = runs.stream().filter(run -> run.lost() > 0).toList();
         long presumed = runs.stream().filter(run -> run.has(Standing.PRESUMED)).count();
-        String presumption = presumed == 0 ? "" : " (the findings of " + presumed + " are only presumed to be old)";
+        String presumption =
+                presumed == 0 ? "" : " (the findings of " + counted(presumed, "run") + " are only presumed to be old)";
         if (!losing.isEmpty()) {
             TreeSet<Acceptance> reasons =
                     losing.stream().map(Decision::acceptance).collect(Collectors.toCollection(TreeSet::new));
@@ -135,6 +136,8 @@ public record Decision(Result result, String label, String sentence, boolean dam
                     true);
         }
         String tested = sample.map(drawn -> drawn.judged() + " of " + all).orElse(all);
+        long known = runs.stream().filter(run -> run.has(Standing.KNOWN)).count();
+        String ofKnown = known == 0 ? "" : "; " + known + " had known findings";
         String sentence = items.stream()
                 .filter(Item.Check.class::isInstance)
                 .map(Item::reason)
@@ -142,7 +145,8 @@ public record Decision(Result result, String label, String sentence, boolean dam
                 .orElse((runs.stream().anyMatch(run -> run.outcome() == Outcome.INVALID)
                                 ? "no new violation in "
                                 : "no violation in ")
-                        + tested);
+                        + tested
+                        + ofKnown);
         return new Decision(Result.PASSED, Result.PASSED.name(), sentence + presumption, damaged);
     }
 

@@ -182,10 +182,19 @@ public final class TerminalTimeline {
 
     /** Says who led at the start, so that the reader knows the roles of the faults' targets. */
     private void addFirstLeaders() {
+        long firstReport = cluster.partitions().stream()
+                .flatMap(partition -> cluster.partition(partition).phases().stream())
+                .mapToLong(Phase::observedNanos)
+                .min()
+                .orElse(0);
+        long firstEvent = events.stream().mapToLong(Entry::nanos).min().orElse(Long.MAX_VALUE);
+        // A partition that is reported later may have been added by a fault.
+        long start = Math.max(firstReport, firstEvent);
         List<String> leaders = new ArrayList<>();
         for (String partition : cluster.partitions()) {
             cluster.partition(partition).phases().stream()
                     .limit(1)
+                    .filter(first -> first.observedNanos() <= start)
                     .map(Phase::state)
                     .filter(ObservedState::hasLeader)
                     .forEach(first -> leaders.add("broker " + first.leader() + " leads " + partition));

@@ -203,7 +203,11 @@ class DecisionTest {
                 arguments(
                         List.of(VALID, run("invalid", "duplicate=PRESUMED", 0)),
                         PASSED,
-                        "PASSED  no new violation in 2 runs (the findings of 1 are only presumed to be old)"),
+                        "PASSED  no new violation in 2 runs (the findings of 1 run are only presumed to be old)"),
+                arguments(
+                        List.of(episodes(9, 0, run("invalid", "duplicate=KNOWN", 0))),
+                        PASSED,
+                        "PASSED  no new violation in 10 of 10 episodes; 1 had known findings"),
                 arguments(
                         List.of(episodes(18, 0, NO_VERDICT, CRASHED)),
                         PASSED,

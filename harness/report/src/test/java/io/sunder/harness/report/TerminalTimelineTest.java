@@ -80,6 +80,16 @@ class TerminalTimelineTest {
     }
 
     @Test
+    void aPartitionThatIsAddedLaterHasNoLeaderAtTheStart() throws IOException {
+        state(10, "a-0", 1, 0, "1,2,3");
+        state(20, "b-0", 3, 0, "1,2,3");
+        fault(2000, "begin", ",'wording':{'injected':'a partition is added'}");
+        state(2100, "a-1", 2, 0, "1,2,3");
+
+        assertThat(lines(timeline().complete())).first().isEqualTo("0 KAFKA broker 1 leads a-0, broker 3 leads b-0");
+    }
+
+    @Test
     void nodesHaveTheirNamesAndOnlyAFailedWaitIsShown() throws IOException {
         state(0, "a-0", 1, 0, "1,2,3");
         event(500, "nemesis", "name", "'phase':'note','name':'slow','role':'follower(a-0)','nodes':['broker-2']");
