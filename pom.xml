@@ -76,7 +76,7 @@
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
     <!-- Test JVMs are too short-lived to benefit from the optimizing JIT compiler. Huge pages, which only Linux has, save page faults. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
     <!-- Cluster tests mostly wait, so two classes run concurrently; three would starve each other on two CPUs.
          A test that cannot share the machine is marked @Isolated or @ResourceLock. -->
     <it.parallelism>2</it.parallelism>

@@ -79,6 +79,8 @@ public final class SunderProcess implements AutoCloseable {
                 "-Xmx512m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
                 "-Dsunder.home="
                         + Path.of(System.getProperty("sunder.home", "../.."))
                                 .toAbsolutePath()
