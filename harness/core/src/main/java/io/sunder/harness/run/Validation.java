@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.LogDirs;
 import io.sunder.harness.broker.Security;
@@ -37,6 +38,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 
@@ -45,6 +48,10 @@ public final class Validation {
     private static final String USE_KAFKA = "use --target kafka";
     private static final Set<Guarantee> NEED_RECORDED_CLIENTS =
             Set.of(Guarantee.MONOTONIC_READS, Guarantee.CONSISTENT_READS, Guarantee.ATOMICITY, Guarantee.AVAILABILITY);
+
+    /** The releases whose SASL calls {@code Subject.getSubject}, which fails on Java 24 and later (KAFKA-17078). */
+    private static final Predicate<String> HAS_OLD_SASL =
+            Pattern.compile("2\\..*|3\\.[0-8]\\..*|3\\.9\\.0(-.*)?").asMatchPredicate();
 
     private Validation() {}
 
@@ -64,6 +71,7 @@ public final class Validation {
         }
         require(scenario, ScenarioCapabilities.of(scenario, runtime.capabilities()));
         ClientChoice.requireWorkloadSupported(scenario);
+        requireWorkingSasl(scenario, runtime);
         for (FaultSpec fault : scenario.faults()) {
             if (fault.atStart() && fault.duration().compareTo(settings.readyTimeout()) >= 0) {
                 throw new ScenarioException(
@@ -157,6 +165,30 @@ public final class Validation {
             need.accept(Capability.CONSUMER_GROUPS, "remove its consumers' group.id, or " + USE_KAFKA);
         }
         return found;
+    }
+
+    private static void requireWorkingSasl(Scenario scenario, ClusterRuntime runtime) {
+        boolean usesSasl = scenario.cluster().security().sasl() != Security.Sasl.NONE
+                || scenario.cluster()
+                        .properties()
+                        .getOrDefault("security.protocol", "")
+                        .startsWith("SASL");
+        if (!usesSasl) {
+            return;
+        }
+        String reason = "before Kafka 3.9.1, SASL does not work on the Java that runs Sunder; ";
+        if (runtime.usesSundersJava()
+                && Target.parse(scenario.target()) instanceof ApacheKafka kafka
+                && kafka.expectedVersion().filter(HAS_OLD_SASL).isPresent()) {
+            throw new ScenarioException(
+                    scenario.name(), reason + "use --runtime docker, with an image that has Java 17 or 21");
+        }
+        if (ClientChoice.release(scenario.workload().get(Workload.CLIENT))
+                .or(() -> ClientChoice.owner(scenario).flatMap(ApacheKafka::expectedVersion))
+                .filter(HAS_OLD_SASL)
+                .isPresent()) {
+            throw new ScenarioException(scenario.name(), reason + "use a later client, such as --client java:3.9.1");
+        }
     }
 
     /** Returns what the target lacks for the scenario's brokers, properties, features, security and topics. */

@@ -59,6 +59,11 @@ public interface ClusterRuntime {
     /** Throws a {@link ScenarioException} if the nodes could not connect to a link engine. */
     default void requireFits(LinkEngine engine) {}
 
+    /** Returns whether the nodes run on the Java that runs Sunder. */
+    default boolean usesSundersJava() {
+        return false;
+    }
+
     /** Returns what this runtime adds to the capabilities of a target. */
     default Set<Capability> capabilities() {
         return EnumSet.of(Capability.HOST_PROCESSES);

@@ -6,14 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.run.phase.TopicSetup;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.RuntimeChoice;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.ScenarioFile;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,6 +93,29 @@ public class ValidationTest {
     @ValueSource(strings = {"kafka", "kafka:3.6.2", "kfake", "bootstrap:b:1"})
     void otherTargetsThanTheBuiltInBrokerHaveCoordinators(String target) {
         require(scenario(target, "workload: {name: txn}, faults: [{at: 1s, cut: {from: client, to: coordinator(g)}}]"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            process | kafka:3.9.0 | security: {sasl: plain}                                  | use --runtime docker
+            process | kafka:3.9.1 | security: {sasl: plain}                                  |
+            process | kafka:3.9.0 | security: {tls: all}                                     |
+            docker  | kafka:3.9.0 | security: {sasl: plain}                                  |
+            docker  | kafka:3.9.0 | security: {sasl: plain}, workload: {client: java:target} | use a later client
+            process | kafka       | security: {sasl: plain}, workload: {client: java:2.8.2}  | use a later client
+            process | {bootstrap: "b:1", client: {security.protocol: SASL_SSL}} | workload: {client: java:3.8.0} | use a later client
+            """)
+    void saslIsRefusedWhereAnOldReleaseWouldRunOnSundersJava(
+            String runtime, String target, String rest, String remedy, @TempDir Path store) {
+        RunSettings settings = RuntimeChoice.NONE
+                .on(Runtimes.named(runtime))
+                .settings(scenario(target, rest), "", store, RunSettings.DEFAULT_READY_TIMEOUT);
+
+        if (remedy == null) {
+            Validation.require(settings);
+        } else {
+            assertThatThrownBy(() -> Validation.require(settings)).hasMessageContaining(remedy);
+        }
     }
 
     @Test

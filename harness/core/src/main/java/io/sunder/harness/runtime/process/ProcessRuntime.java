@@ -38,6 +38,11 @@ public final class ProcessRuntime implements ClusterRuntime {
     }
 
     @Override
+    public boolean usesSundersJava() {
+        return true;
+    }
+
+    @Override
     public String name() {
         return "process";
     }
