@@ -11,8 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -69,7 +72,7 @@ final class JavaRuntime {
             libraries.removeIf(library -> library.startsWith(java));
             libraries.addAll(dynamicallyLoaded(libraries));
             TOOLS.forEach(tool -> entries.add(ContextEntry.file("rootfs" + tool, tool)));
-            libraries.forEach(library -> entries.add(ContextEntry.file("rootfs" + library, library)));
+            locations(libraries).forEach((path, library) -> entries.add(ContextEntry.file("rootfs" + path, library)));
             entries.add(ContextEntry.directory("rootfs/tmp", 01777));
             entries.add(ContextEntry.text("rootfs/etc/passwd", "root:x:0:0:root:/root:/bin/sh\n"));
             entries.add(ContextEntry.text("rootfs/etc/group", "root:x:0:\n"));
@@ -81,6 +84,23 @@ final class JavaRuntime {
         }
     }
 
+    /**
+     * Returns the libraries by their paths in the image. It has no {@code ld.so.cache}, so all but the loader go to the
+     * directory of the C library, which the loader searches by default. The first library with a name is used.
+     */
+    static Map<Path, Path> locations(Collection<Path> libraries) {
+        Optional<Path> libc = libraries.stream()
+                .filter(library -> library.endsWith("libc.so.6"))
+                .findFirst();
+        Map<Path, Path> located = new LinkedHashMap<>();
+        for (Path library : libraries) {
+            String name = library.getFileName().toString();
+            boolean stays = libc.isEmpty() || name.startsWith("ld-");
+            located.putIfAbsent(stays ? library : libc.get().resolveSibling(name), library);
+        }
+        return located;
+    }
+
     /** Throws {@link ClusterException} unless the daemon's containers have this machine's system and architecture. */
     static void requireRunsOn(DockerDaemon daemon) {
         String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
@@ -89,7 +109,7 @@ final class JavaRuntime {
                         daemon.call("describe itself", DockerClient::versionCmd).getArch())) {
             throw new ClusterException(
                     "this system's Java does not run in the engine's containers; build on an image that has"
-                            + " Java: sunder setup images --base IMAGE (for example eclipse-temurin:25-jre)");
+                            + " Java: sunder setup images --base IMAGE (for example eclipse-temurin:21-jre)");
         }
     }
 

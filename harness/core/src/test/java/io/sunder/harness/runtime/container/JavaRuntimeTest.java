@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,18 @@ class JavaRuntimeTest {
         assertEquals(
                 Set.of(Path.of("/lib/x86_64-linux-gnu/libz.so.1"), Path.of("/lib64/ld-linux-x86-64.so.2")),
                 JavaRuntime.parseLdd(lines));
+    }
+
+    @Test
+    void aLibraryThatOnlyTheLoadersCacheFindsMovesNextToTheCLibrary() {
+        Path libc = Path.of("/lib/x86_64-linux-gnu/libc.so.6");
+        Path loader = Path.of("/lib64/ld-linux-x86-64.so.2");
+        Path newer = Path.of("/usr/local/lib64/libstdc++.so.6");
+        Path older = libc.resolveSibling("libstdc++.so.6");
+
+        assertEquals(
+                Map.of(libc, libc, loader, loader, older, newer),
+                JavaRuntime.locations(List.of(libc, loader, newer, older)));
     }
 
     @Test
