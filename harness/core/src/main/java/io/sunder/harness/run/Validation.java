@@ -177,9 +177,12 @@ public final class Validation {
             return;
         }
         String reason = "before Kafka 3.9.1, SASL does not work on the Java that runs Sunder; ";
-        if (runtime.usesSundersJava()
-                && Target.parse(scenario.target()) instanceof ApacheKafka kafka
-                && kafka.expectedVersion().filter(HAS_OLD_SASL).isPresent()) {
+        boolean hasOldNodes = Stream.concat(
+                        Stream.of(Target.parse(scenario.target())),
+                        scenario.faultSupport().additionalTargets().stream())
+                .anyMatch(target -> target instanceof ApacheKafka kafka
+                        && kafka.expectedVersion().filter(HAS_OLD_SASL).isPresent());
+        if (hasOldNodes && runtime.usesSundersJava()) {
             throw new ScenarioException(
                     scenario.name(), reason + "use --runtime docker, with an image that has Java 17 or 21");
         }

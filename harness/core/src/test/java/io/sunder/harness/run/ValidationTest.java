@@ -100,6 +100,7 @@ public class ValidationTest {
             process | kafka:3.9.0 | security: {sasl: plain}                                  | use --runtime docker
             process | kafka:3.9.1 | security: {sasl: plain}                                  |
             process | kafka:3.9.0 | security: {tls: all}                                     |
+            process | kafka:3.9.1 | security: {sasl: plain}, faults: [{at: 1s, upgrade: {to: "kafka:3.9.0"}}] | use --runtime docker
             docker  | kafka:3.9.0 | security: {sasl: plain}                                  |
             docker  | kafka:3.9.0 | security: {sasl: plain}, workload: {client: java:target} | use a later client
             process | kafka       | security: {sasl: plain}, workload: {client: java:2.8.2}  | use a later client
