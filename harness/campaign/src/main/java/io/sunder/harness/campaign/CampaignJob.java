@@ -35,6 +35,11 @@ record CampaignJob(CampaignSources sources, Set<RunKey> planned, ResultFile jour
     }
 
     @Override
+    public boolean isSample() {
+        return false;
+    }
+
+    @Override
     public Optional<RunSettings> recreate(Origin origin) {
         return sources.names().stream()
                 .map(name -> sources.plan(new RunKey(name, origin.number())))

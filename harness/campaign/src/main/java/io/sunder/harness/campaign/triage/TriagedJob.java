@@ -30,6 +30,9 @@ public interface TriagedJob {
     /** Returns the known findings. */
     Baseline baseline();
 
+    /** Returns whether the job's runs are a random sample. Otherwise the user has asked for each of them. */
+    boolean isSample();
+
     /** Returns whether the job has ended before its budget. */
     default boolean isOver() {
         return false;

@@ -169,6 +169,11 @@ final class EpisodeSource implements TriagedJob {
     }
 
     @Override
+    public boolean isSample() {
+        return true;
+    }
+
+    @Override
     public Optional<RunSettings> recreate(Origin origin) {
         try {
             return Optional.of(origin).filter(own -> own.work().equals(work)).map(this::settingsOf);

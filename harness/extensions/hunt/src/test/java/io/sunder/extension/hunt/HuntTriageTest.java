@@ -199,6 +199,20 @@ class HuntTriageTest {
     }
 
     @Test
+    void oneVeryLongOutageOfTheReferenceDoesNotMakeOthersCommon() throws Exception {
+        CampaignReport report = hunt.run(run -> {
+            if (episodeOf(run) != 100) {
+                return outage(episodeOf(run) % 10 == 1 ? 60_000 : 9_000);
+            } else if (run.limits().maxUnavailable().isPresent()) {
+                return found(violation(AnomalyKind.UNAVAILABLE, "orders-0"));
+            }
+            return outage(run.target().equals(RELEASE) ? 1_000 : 40_000);
+        });
+
+        assertThat(section(report, "regression")).singleElement().asString().startsWith("unavailable");
+    }
+
+    @Test
     void aBugThatBothBuildsHaveIsNoRegression() throws Exception {
         CampaignReport report = hunt.run(run -> episodeOf(run) == 2 ? found(exit(2)) : VALID);
 

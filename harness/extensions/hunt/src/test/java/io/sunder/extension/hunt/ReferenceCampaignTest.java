@@ -27,6 +27,7 @@ import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -231,6 +232,31 @@ class ReferenceCampaignTest {
         CampaignReport resumed = runWithOutages(run -> 40_000, 0);
         expect(resumed, Result.FAILED, "regression: unavailable");
         assertThat(resumed.results().get(0).findings().gaps()).isEmpty();
+    }
+
+    @Test
+    void anOutageThatWasNotComparedDoesNotPassWhenTheBudgetEnds() throws Exception {
+        budget = RUN_TIME;
+        expect(runWithOutages(run -> 9_000, 9_000), Result.UNKNOWN);
+        assertThat(runsOnReference()).isZero();
+
+        budget = TimeBudget.UNLIMITED;
+        expect(runWithOutages(run -> 9_000, 9_000), Result.PASSED);
+    }
+
+    @Test
+    void anOutageDoesNotPassIfTheReferenceCannotRunTheScenario() throws Exception {
+        outageMs = run -> 40_000;
+
+        CampaignReport report = run(VALID, run -> {
+            throw new ClusterException("it does not start");
+        });
+
+        expect(report, Result.UNKNOWN);
+        assertThat(report.results().getFirst().findings().gaps())
+                .singleElement()
+                .asString()
+                .contains("cannot be compared", "it does not start");
     }
 
     @Test

@@ -104,6 +104,12 @@ final class OutageLead {
         return lengths().isLikelyRegression() && (isProven() || !scenario.isExhausted());
     }
 
+    /** Returns whether the runs so far have not dismissed the lead. */
+    boolean isOpen() {
+        return result.liveness().unavailableMs() > limitMs()
+                && scenario.ofBuild.size() < RUNS_PER_HIT * (hits().size() + 1);
+    }
+
     /** Returns the longest outage that the reference has had in this scenario, or 0 before its first run. */
     long longestOnReferenceMs() {
         return lengths(scenario.ofReference).stream().reduce(0L, Math::max);
@@ -112,7 +118,7 @@ final class OutageLead {
     /**
      * Returns how soon the lead needs another run, or empty if it is dropped or can get none.
      *
-     * @param commonMs the longest outage that the reference has had in any scenario
+     * @param commonMs an outage up to this length is probably ordinary
      */
     Optional<Urgency> urgency(long commonMs) {
         int hits = hits().size();
@@ -120,9 +126,7 @@ final class OutageLead {
             return Optional.of(Urgency.LIKELY).filter(any -> demonstrations < RUNS_PER_HIT * hits);
         }
         boolean likely = lengths().isLikelyRegression();
-        boolean open =
-                result.liveness().unavailableMs() > limitMs() && scenario.ofBuild.size() < RUNS_PER_HIT * (hits + 1);
-        if (!(open || likely) || scenario.obstacle().isPresent() || !scenario.mayRun(likely)) {
+        if (!(isOpen() || likely) || scenario.obstacle().isPresent() || !scenario.mayRun(likely)) {
             return Optional.empty();
         }
         if (likely || hits > 0) {

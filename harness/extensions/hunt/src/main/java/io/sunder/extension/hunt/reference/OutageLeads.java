@@ -38,6 +38,9 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 final class OutageLeads {
+    /** The start of each gap that a lead adds to its result. */
+    private static final String GAP = "its outage ";
+
     private static final Comparator<OutageLead> BY_LENGTH =
             Comparator.comparingLong(lead -> lead.result.liveness().unavailableMs());
 
@@ -91,10 +94,26 @@ final class OutageLeads {
 
     /** Returns the next run of each open lead, the longest outage first. */
     Stream<ComparisonRun> nextRuns() {
-        long commonMs =
-                leads.values().stream().map(OutageLead::longestOnReferenceMs).reduce(0L, Math::max);
+        long commonMs = job.isSample() ? commonMs() : 0;
         return openLeads()
                 .flatMap(lead -> lead.urgency(commonMs).map(urgency -> new LeadOffer(lead, urgency)).stream());
+    }
+
+    /**
+     * Returns the length up to which an outage is probably an ordinary failover: the reference has had one as long, and
+     * it is at most twice the median lead. One very long outage of the reference thus does not make all others
+     * ordinary.
+     */
+    private long commonMs() {
+        long medianMs = leads.values().stream()
+                .sorted(BY_LENGTH)
+                .skip(leads.size() / 2)
+                .findFirst()
+                .map(lead -> lead.result.liveness().unavailableMs())
+                .orElse(0L);
+        long longestMs =
+                leads.values().stream().map(OutageLead::longestOnReferenceMs).reduce(0L, Math::max);
+        return Math.min(longestMs, 2 * medianMs);
     }
 
     /** Returns the keys of the leads that were found in the journal, rather than in the cache of an earlier job. */
@@ -109,11 +128,27 @@ final class OutageLeads {
                 .map(open -> open.result);
     }
 
-    /** Keeps the job from passing while an outage is probably a regression, but no run has shown it as a violation. */
-    void markLikelyRegressions() {
-        List<OutageLead> likely =
-                openLeads().filter(OutageLead::needsAnotherJob).toList();
-        leads.values().forEach(lead -> markLikely(lead, likely.contains(lead)));
+    /**
+     * Keeps the job from passing while an outage is probably a regression, but no run has shown it as a violation. A
+     * job that is not a sample must also have compared each of its leads to the end.
+     */
+    void markUnfinished() {
+        List<OutageLead> open = openLeads().toList();
+        for (OutageLead lead : leads.values()) {
+            Optional<String> gap = Optional.empty();
+            if (open.contains(lead) && lead.needsAnotherJob()) {
+                gap = Optional.of(
+                        GAP + "is probably much longer than on " + reference + ", but the comparison is unfinished");
+            } else if (open.contains(lead) && lead.isOpen() && !job.isSample()) {
+                gap = Optional.of(GAP
+                        + lead.scenario
+                                .obstacle()
+                                .map(why ->
+                                        "cannot be compared with " + reference + " (" + why + "); set max-unavailable")
+                                .orElse("may be longer than on " + reference + ", but the comparison is unfinished"));
+            }
+            mark(lead, gap);
+        }
     }
 
     /**
@@ -142,24 +177,24 @@ final class OutageLeads {
         return group.signature().anomaly() == AnomalyKind.UNAVAILABLE;
     }
 
-    /** Adds a gap to the result of a lead if it is a likely regression, and otherwise removes that gap. */
-    private void markLikely(OutageLead lead, boolean likely) {
-        String gap = "its outage is probably much longer than on " + reference + ", but the comparison is unfinished";
+    /** Replaces the gap about its outage in the result of a lead. */
+    private void mark(OutageLead lead, Optional<String> gap) {
         Optional<RunSummary> saved = journal.latest().stream()
                 .filter(result -> result.origin().equals(Optional.of(lead.origin)))
                 .findFirst();
-        boolean marked =
-                saved.filter(result -> result.findings().gaps().contains(gap)).isPresent();
-        if (likely != marked) {
+        Optional<String> marked = saved.stream()
+                .flatMap(result -> result.findings().gaps().stream())
+                .filter(text -> text.startsWith(GAP))
+                .findFirst();
+        if (!gap.equals(marked)) {
             RunKey key = saved.orElseGet(() -> comparison.add(ReferenceComparison.withoutGaps(lead.result)
                             .withRunPath("")
                             .withSeconds(0)))
                     .key();
             journal.update(key, result -> {
                 List<String> gaps = new ArrayList<>(result.findings().gaps());
-                if (!gaps.remove(gap)) {
-                    gaps.add(gap);
-                }
+                marked.ifPresent(gaps::remove);
+                gap.ifPresent(gaps::add);
                 return ReferenceComparison.withGaps(result, gaps);
             });
         }

@@ -364,7 +364,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         Stream.concat(questions.stream().map(question -> question.key), leads.keysInJournal())
                 .distinct()
                 .forEach(this::update);
-        leads.markLikelyRegressions();
+        leads.markUnfinished();
         saveCache();
     }
 
