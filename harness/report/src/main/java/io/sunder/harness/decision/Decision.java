@@ -100,8 +100,11 @@ public record Decision(Result result, String label, String sentence, boolean dam
     }
 
     private static Acceptance acceptance(RunItem run) {
+        // A forbidden loss can be part of another anomaly, such as a torn transaction.
+        boolean hasLossFinding = run.findings().stream().anyMatch(RunItem.Finding::isLoss);
+        boolean isPartOfAnother = run.guarantees().records().forbidden() > 0 && !hasLossFinding;
         List<Standing> standings = run.findings().stream()
-                .filter(finding -> run.lost() == 0 || finding.isLoss())
+                .filter(finding -> run.lost() == 0 || finding.isLoss() || isPartOfAnother)
                 .map(RunItem.Finding::standing)
                 .toList();
         if (standings.stream().anyMatch(Standing::isKnown)) {

@@ -56,7 +56,7 @@ class DecisionTest {
         Guarantees guarantees = new Guarantees(
                 "the headline",
                 List.of(),
-                new RecordCounts(1_000, lost, 0, 0, 0),
+                new RecordCounts(1_000, lost, findings.matches(".*(lost-write|torn-txn).*") ? lost : 0, 0, 0),
                 List.of(),
                 List.of(),
                 DurabilitySettings.NONE);
@@ -133,6 +133,7 @@ class DecisionTest {
             invalid | valid      | lost-write=KNOWN                      | true  | 9 | UNKNOWN | UNKNOWN
             invalid | valid      | duplicate=KNOWN                       | false | 0 | PASSED  | KNOWN
             invalid | valid      | duplicate=KNOWN                       | false | 9 | PASSED  | ALLOWED
+            invalid | valid      | torn-txn=KNOWN                        | false | 9 | PASSED  | KNOWN
             invalid | valid      | lost-write=KNOWN duplicate=NEW        | false | 9 | FAILED  | FAILED
             invalid | valid      | lost-write=PRESUMED duplicate=PENDING | false | 9 | PENDING | PENDING
             invalid | valid      | lost-write=PENDING                    | true  | 9 | UNKNOWN | UNKNOWN
