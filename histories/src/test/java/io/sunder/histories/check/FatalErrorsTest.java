@@ -36,7 +36,8 @@ class FatalErrorsTest extends HistoryCases {
             0 | static-membership | poll              | FencedInstanceId Api Kafka
             1 | group             | poll              | FencedInstanceId Api Kafka
             0 | group             | poll              | UnknownMemberId Api Kafka
-            1 | group             | poll              | StaleMemberEpoch Api Kafka
+            0 | group             | poll              | StaleMemberEpoch Api Kafka
+            1 | ''                | poll              | StaleMemberEpoch Api Kafka
             0 | group             | poll              | Kafka
             1 | no-offset-reset   | poll              | Kafka
             """)

@@ -61,7 +61,7 @@ public record PermittedError(List<String> calls, Optional<Usage> usage, List<Str
                     List.of("commitSync", "committed"),
                     "UnknownMemberIdException",
                     "StaleMemberEpochException"),
-            with(Usage.GROUP, List.of("poll", "position"), "UnknownMemberIdException"),
+            with(Usage.GROUP, List.of("poll", "position"), "UnknownMemberIdException", "StaleMemberEpochException"),
             with(Usage.STATIC_MEMBERSHIP, ANY_CALL, "FencedInstanceIdException", "UnreleasedInstanceIdException"));
 
     private static PermittedError always(List<String> calls, String... exceptions) {
