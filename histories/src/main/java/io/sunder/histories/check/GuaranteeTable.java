@@ -158,8 +158,9 @@ final class GuaranteeTable {
         return result.partitions().stream()
                 .flatMap(partition -> partition.lastReadNanos().stream())
                 .max(Comparator.naturalOrder())
-                .map(nanos -> "there is no final read, so each record was verified only until its last read"
-                        + (nanos > 0 ? ", at " + Extent.seconds(nanos) + " or earlier" : ""));
+                .map(Extent::seconds)
+                .map(time -> "there is no final read, so each record was verified only until its last read"
+                        + (time.equals(Extent.seconds(0)) ? "" : ", at " + time + " or earlier"));
     }
 
     private GuaranteeResult of(Guarantee guarantee) {
