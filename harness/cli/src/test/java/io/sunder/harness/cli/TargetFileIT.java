@@ -36,8 +36,8 @@ class TargetFileIT {
     }
 
     /**
-     * After a kill, kfake picks new leaders without a new epoch and loses sequence numbers; see
-     * docs/more/other-brokers.md.
+     * After a kill, kfake picks new leaders without a new epoch and loses sequence numbers, and some of its Fetch
+     * responses are malformed; see docs/more/other-brokers.md.
      */
     @Test
     @Tag("clients")
@@ -67,7 +67,7 @@ class TargetFileIT {
                     .contains("then-killed", "leader-paused");
             assertThat(verdict.unknownKinds())
                     .doesNotContain("fault-without-effect", "no-final-read", "incomplete-final-read");
-            assertThat(verdict.violations().keySet()).isSubsetOf("epoch-fork", "duplicate");
+            assertThat(verdict.violations().keySet()).isSubsetOf("epoch-fork", "duplicate", "fatal-error");
         }
     }
 

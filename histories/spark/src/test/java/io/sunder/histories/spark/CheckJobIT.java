@@ -49,6 +49,7 @@ class CheckJobIT {
                 "../examples", "../examples-large", System.getProperty("sunder.spark.histories", "../examples"))) {
             try (Stream<Path> files = Files.walk(Path.of(examples).toRealPath())) {
                 files.filter(file -> file.toString().matches(".*\\.(jsonl|edn)(\\.zst|\\.gz)?"))
+                        .filter(file -> !file.endsWith("trace.jsonl.zst"))
                         .forEach(file -> histories.put(file, file));
             }
         }
