@@ -23,5 +23,5 @@ reproduces:
   ticket: KAFKA-17754
   releases: [3.9.1]
   unaffected: kafka:4.4.0
-  anomalies: [G1a, precommitted-read]
+  anomalies: [G1a, precommitted-read, lost-processing]
   step: before event .*, when the commit of its transaction was requested

@@ -18,7 +18,7 @@ faults:
   - {id: elections, when: {acked: 100}, shuffle-leaders: {topic: orders, every: 500ms}, for: 22s}
   - {id: slow-fetches, when: {acked: 100}, delay: {links: nodes, message: response, api: Fetch, count: all, latency: 60ms, jitter: 40ms}, for: 22s}
   - {id: preemption, when: {acked: 100}, preempt: {nodes: [1, 2, 3], percent: 10, max-hold: 50ms}, for: 22s}
-seed: 18
+seed: 1
 reproduces:
   ticket: kafka-end-offset-race
   releases: [4.4.0]

@@ -18,7 +18,7 @@ faults:
   - {id: slow-restarts, at: 1s, delay: {links: client, api: InitProducerId, message: response, count: all, latency: 600ms}}
   - {id: slow-heartbeats, at: 1s, delay: {links: client, api: ConsumerGroupHeartbeat, message: response, count: all, percent: 50, latency: 150ms}}
   - {id: heartbeats-fail, at: 1s, error: {links: client, api: ConsumerGroupHeartbeat, code: NOT_COORDINATOR, count: all, percent: 20}}
-seed: 1
+seed: 5
 reproduces:
   ticket: kafka-stale-assignment
   releases: [4.4.0]
