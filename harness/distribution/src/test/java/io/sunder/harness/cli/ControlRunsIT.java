@@ -58,6 +58,7 @@ class ControlRunsIT {
     void aLostWriteIsFound() throws IOException, InterruptedException {
         // Writes wait for a stalled follower until their leader is deposed. With this defect, it then acknowledges
         // them. The timeouts outlast the faults, so that the writes are neither retried nor committed first.
+        // Responses are held, not requests, because a fetch that already waits could still copy all those writes.
         Files.writeString(folder.resolve("deposed.yaml"), """
                 name: deposed
                 target: target-broker
@@ -75,7 +76,9 @@ class ControlRunsIT {
                 time-limit: 60s
                 after-last-heal: 500ms
                 faults:
-                  - {when: {acked: 10}, stall: {from: followers(orders-0), to: leader(orders-0)}, for: 8s}
+                  - when: {acked: 10}
+                    hold: {from: followers(orders-0), to: leader(orders-0), api: Fetch, message: response, count: all}
+                    for: 8s
                   - when: {acked: 10}
                     hold: {from: leader(orders-0), to: controller, api: BrokerHeartbeat, message: request, count: all}
                     for: 8s
