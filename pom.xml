@@ -897,7 +897,8 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.10.2</version>
+        <!-- 1.10.2 ignores the reduced POM of sunder-junit, whose users would then get all its libraries unshaded. -->
+        <version>1.9.0</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <pomElements>
