@@ -68,8 +68,7 @@ public final class TargetText {
     /** Returns a text such as {@code 1, 2 and 3}. */
     public static String joined(Collection<?> items) {
         List<String> all = items.stream().map(String::valueOf).toList();
-        int last = all.size() - 1;
-        return last < 1 ? String.join("", all) : String.join(", ", all.subList(0, last)) + " and " + all.get(last);
+        return all.isEmpty() ? "" : Suggestion.listed(all, "and");
     }
 
     /**
