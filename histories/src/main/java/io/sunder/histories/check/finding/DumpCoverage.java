@@ -50,12 +50,10 @@ public record DumpCoverage(
             if (copies.test(logs.stream()
                     .filter(log -> log.start() <= range.first() && range.last() < log.highWatermark())
                     .count())) {
-                boolean adjacent =
-                        !ranges.isEmpty() && ranges.get(ranges.size() - 1).last() + 1 == range.first();
-                ranges.add(adjacent ? ranges.remove(ranges.size() - 1).span(range) : range);
+                ranges.add(range);
             }
         }
-        return ranges;
+        return AnomalyLocations.union(ranges.stream());
     }
 
     private static long continuingBatches(List<ObservedLog> logs) {
