@@ -48,7 +48,7 @@ public final class Retries {
      * @param detectedEvent index of the event that reveals the second copy
      */
     public Ruling duplicate(int row, long detectedEvent) {
-        return (mayRetry(row) ? WITHOUT_IDEMPOTENCE : Ruling.FORBIDDEN)
+        return (partition.mayBeRepeated(row) ? WITHOUT_IDEMPOTENCE : Ruling.FORBIDDEN)
                 .or(() -> earlierAbandonedSends(row, detectedEvent)
                         .findFirst()
                         .filter(earlier ->
@@ -62,7 +62,8 @@ public final class Retries {
 
     /** Rules on a record that was written after a record that its producer sent later. */
     public Ruling overtaken(int row) {
-        return Ruling.permittedIf(mayRetry(row), withoutIdempotence("a retry may be written after later sends"))
+        return Ruling.permittedIf(
+                        partition.mayBeRepeated(row), withoutIdempotence("a retry may be written after later sends"))
                 .or(() -> Ruling.permittedIf(
                         (!records.acked(row) || partition.acks(row) == Acks.NONE) && !isIdempotent(row),
                         withoutIdempotence("a request without a response may arrive after later ones")))
@@ -71,10 +72,6 @@ public final class Retries {
 
     private static Setting withoutIdempotence(String effect) {
         return new Setting("idempotence", "false", effect);
-    }
-
-    private boolean mayRetry(int row) {
-        return !isIdempotent(row) && partition.contract().retries();
     }
 
     private boolean isIdempotent(int row) {
