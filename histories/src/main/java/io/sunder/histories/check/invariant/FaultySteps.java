@@ -28,6 +28,11 @@ final class FaultySteps {
                 .withStep(new FaultyStep(step.sequence(), step.timeNanos(), messages));
     }
 
+    /** Returns the sequence number of a violation's faulty step. */
+    static long sequence(Anomaly violation) {
+        return violation.step().orElseThrow().sequence();
+    }
+
     /** Describes the offsets from the first up to the second, exclusive, for example {@code offsets 27-29}. */
     static String offsets(long fromOffset, long toOffset) {
         return (toOffset - fromOffset == 1 ? "offset " : "offsets ") + new OffsetRange(fromOffset, toOffset - 1);

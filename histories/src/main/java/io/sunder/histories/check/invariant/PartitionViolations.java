@@ -55,23 +55,23 @@ final class PartitionViolations {
     void onPossiblyLow(LeaderTenure leadership, long requestSequence, long offset) {
         lowEndOffsets.computeIfPresent(
                 (long) leadership.firstEpoch(),
-                (epoch, low) -> requestSequence > low.step().orElseThrow().sequence()
+                (epoch, low) -> requestSequence > FaultySteps.sequence(low)
                                 && offset <= low.offsets().orElseThrow().last()
                         ? low.withMechanism(Mechanism.HIGH_WATERMARK_STILL_BEHIND, "")
                         : low);
     }
 
     void addLowLogStart(Anomaly found) {
-        put(lowLogStarts, found.step().orElseThrow().sequence(), found);
+        put(lowLogStarts, FaultySteps.sequence(found), found);
     }
 
     void addStall(Anomaly found) {
-        put(stalls, found.step().orElseThrow().sequence(), found);
+        put(stalls, FaultySteps.sequence(found), found);
     }
 
     /** Adds a stall that counts only as the cause of an unavailability beyond the scenario's limit. */
     void addStallIfUnavailable(Anomaly found) {
-        put(stallsIfUnavailable, found.step().orElseThrow().sequence(), found);
+        put(stallsIfUnavailable, FaultySteps.sequence(found), found);
     }
 
     private void put(Map<Long, Anomaly> harmless, long key, Anomaly found) {
@@ -88,11 +88,10 @@ final class PartitionViolations {
         }
         long endSequence = brokenUnlessDeleted
                 .filter(unused -> partition.keepsAllOffsets())
-                .map(found -> found.step().orElseThrow().sequence())
+                .map(FaultySteps::sequence)
                 .orElse(Long.MAX_VALUE);
         Stream<Anomaly> harmless =
                 Stream.of(lowEndOffsets, allStalls, lowLogStarts).flatMap(found -> found.values().stream());
-        return Stream.concat(
-                harmless.filter(found -> found.step().orElseThrow().sequence() <= endSequence), damage().stream());
+        return Stream.concat(harmless.filter(found -> FaultySteps.sequence(found) <= endSequence), damage().stream());
     }
 }

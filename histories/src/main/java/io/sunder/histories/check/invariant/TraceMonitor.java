@@ -44,9 +44,8 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private static final String OFFSETS = "__consumer_offsets";
     private static final String TRANSACTION_STATE = "__transaction_state";
     private static final Set<String> COMMIT_APIS = Set.of("OffsetCommit", "TxnOffsetCommit");
-    private static final Comparator<Anomaly> BY_STEP = Comparator.comparingLong(
-                    (Anomaly found) -> found.step().orElseThrow().sequence())
-            .thenComparing(Anomaly::place);
+    private static final Comparator<Anomaly> BY_STEP =
+            Comparator.comparingLong(FaultySteps::sequence).thenComparing(Anomaly::place);
 
     private final RunFacts run;
     private final long events;
