@@ -30,6 +30,11 @@ record JsonLine(JsonNode node) {
         }
     }
 
+    /** Returns whether a line ends with a closing brace, as a whole object does. It is not parsed. */
+    static boolean endsWithBrace(String text) {
+        return text.stripTrailing().endsWith("}");
+    }
+
     static Optional<JsonLine> tryParse(String text) {
         try {
             return of(text);

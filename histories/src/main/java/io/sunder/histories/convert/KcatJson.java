@@ -37,7 +37,7 @@ final class KcatJson extends ClientLog {
 
     @Override
     boolean isWhole(String line) {
-        return line.stripTrailing().endsWith("}");
+        return JsonLine.endsWithBrace(line);
     }
 
     @Override

@@ -56,7 +56,7 @@ final class KcatNotices implements ClientLog.Reader {
     @Override
     public Optional<Entry> read(String line) {
         Matcher found = NOTICE.matcher(line);
-        boolean hasNotice = !line.stripTrailing().endsWith("}") && found.find();
+        boolean hasNotice = !JsonLine.endsWithBrace(line) && found.find();
         String output = hasNotice ? line.substring(0, found.start()) : line;
         String record = startOfRecord + output;
         if (!record.startsWith("{") && !(hasNotice && record.isEmpty())) {

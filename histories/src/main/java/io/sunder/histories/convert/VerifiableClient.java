@@ -37,7 +37,7 @@ final class VerifiableClient extends ClientLog {
 
     @Override
     boolean isWhole(String line) {
-        return line.stripTrailing().endsWith("}");
+        return JsonLine.endsWithBrace(line);
     }
 
     @Override
