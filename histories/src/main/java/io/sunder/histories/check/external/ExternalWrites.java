@@ -45,6 +45,9 @@ import java.util.stream.Collectors;
  * <p>A client can have any id, so its writes are recognized by their partition: the history has no sends to it.
  */
 public final class ExternalWrites {
+    /** The guarantees that the comparison of the acknowledged batches with the final log checks. */
+    private static final List<Guarantee> COMPARED = List.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES);
+
     private static final Set<Guarantee> TRACED =
             Set.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES, Guarantee.REPLICATION);
 
@@ -147,7 +150,7 @@ public final class ExternalWrites {
         long compared = checked.values().stream().mapToLong(Long::longValue).sum();
         report.add(
                 new RecordCounts(compared + sum(Reason.DELETED) + undecided, coverage.lost(), forbidden, 0, undecided));
-        for (Guarantee guarantee : List.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES)) {
+        for (Guarantee guarantee : COMPARED) {
             report.compared(guarantee, compared, "record", "%s of your clients");
         }
         if (compared > 0 && !coverage.processingChecked()) {
@@ -163,16 +166,15 @@ public final class ExternalWrites {
     }
 
     private void reportGap(Unchecked part, TraceSummary summary, Report report) {
-        List<Guarantee> guarantees = List.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES);
         Optional<String> lost = batches.gap()
                 .filter(TraceGap::losesEvidence)
                 .map(TraceGap::describe)
                 .or(summary::earlyEnd);
         if (part.reason() == Reason.INCOMPLETE_TRACE && lost.isPresent()) {
-            report.add(new MissingEvidence("the writes of your clients", lost.get(), guarantees));
+            report.add(new MissingEvidence("the writes of your clients", lost.get(), COMPARED));
             return;
         }
-        guarantees.forEach(guarantee -> report.untested(guarantee, part.subject(), part.why()));
+        COMPARED.forEach(guarantee -> report.untested(guarantee, part.subject(), part.why()));
         if (preventsValid(part.reason())) {
             report.add(new UnknownReason(UnknownReason.Kind.CLIENTS_NOT_CHECKED, "not checked: " + part.describe()));
         }
