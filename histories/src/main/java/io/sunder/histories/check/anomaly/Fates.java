@@ -38,9 +38,8 @@ final class Fates {
      *
      * @param rows the record that stayed, and then the others, with the one whose loss is hardest to explain first
      * @param ruling the ruling on the loss of that one
-     * @param event index of the event by which all had been seen
      */
-    record Contest(List<Integer> rows, Ruling ruling, long event) {}
+    record Contest(List<Integer> rows, Ruling ruling) {}
 
     private final PartitionCheck partition;
     private final Records records;
@@ -135,7 +134,7 @@ final class Fates {
                 .losses()
                 .ofRecord(ranked.get(1), event)
                 .or(() -> partition.losses().ofRestoration(ranked.get(0), ranked.get(1), event));
-        contests.put(offset, new Contest(ranked, ruling, event));
+        contests.put(offset, new Contest(ranked, ruling));
         for (int row : ranked.subList(1, ranked.size())) {
             absent.put(row, Disappearance.loss(Basis.CONFLICT, ruling, event, () -> "another record has that offset"));
         }
