@@ -114,7 +114,7 @@ final class Fates {
     private void contest(long offset) {
         List<Integer> rows = records.rowsAt(offset)
                 .intStream()
-                .filter(row -> !isLostAlone(row))
+                .filter(row -> !isLostRegardlessOfConflict(row))
                 .boxed()
                 .toList();
         if (rows.size() < 2) {
@@ -146,7 +146,7 @@ final class Fates {
         return committedEvent == EventIndex.NEVER ? EventIndex.NONE : Math.max(committedEvent, records.lastRead(row));
     }
 
-    private boolean isLostAlone(int row) {
+    private boolean isLostRegardlessOfConflict(int row) {
         return precedesConflicts(row) && absent.get(row).deletion().isForbidden();
     }
 

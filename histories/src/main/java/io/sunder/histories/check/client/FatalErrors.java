@@ -26,7 +26,7 @@ public final class FatalErrors {
     public static void check(RunEvidence run, Report report) {
         HistoryIndex history = run.history();
         Map<Long, ClientError> errors = history.cluster().clientErrors();
-        long firstFalsehood = firstFalsehood(history);
+        long falseResponsesFromEvent = falseResponsesFromEvent(history);
         Set<String> rejected = errors.values().stream()
                 .filter(PermittedError.REJECTED_RECORD::matches)
                 .map(ClientError::client)
@@ -35,7 +35,7 @@ public final class FatalErrors {
         Map<String, List<Map.Entry<Long, ClientError>>> byCause = new LinkedHashMap<>();
         errors.forEach((event, error) -> {
             boolean inRejectedBatch = rejected.contains(error.client()) && PermittedError.isUnspecific(error);
-            boolean misled = event > firstFalsehood
+            boolean misled = event > falseResponsesFromEvent
                     && PermittedError.FALSE_RESPONSE.stream().anyMatch(error.exception()::contains);
             if (!misled && !inRejectedBatch && PermittedError.ALL.stream().noneMatch(row -> row.matches(error))) {
                 byCause.computeIfAbsent(error.cause(), cause -> new ArrayList<>())
@@ -56,7 +56,7 @@ public final class FatalErrors {
     }
 
     /** Returns the event from which a client may receive what no correct broker would send. */
-    private static long firstFalsehood(HistoryIndex history) {
+    private static long falseResponsesFromEvent(HistoryIndex history) {
         return history.faults().all().stream()
                 .filter(fault -> fault.effects().any(Effect.INJECTED_ERROR, Effect.CORRUPTION))
                 .mapToLong(fault -> fault.beginIndex())

@@ -39,7 +39,7 @@ final class Groups {
 
     void commitInvoked(Event event, OpenOperation operation) {
         ObservedGroup group = consumers.groupOf(event);
-        group.commits();
+        group.onCommit();
         for (int i = 0; i < event.partitionCount(); i++) {
             progress(group, event.partition(i)).commits().invoked(event.process(), event.endOffset(i), event.index());
             operation.note(event.partition(i), Records.NONE, event.endOffset(i));
@@ -132,7 +132,7 @@ final class Groups {
             return;
         }
         ObservedGroup group = consumers.groupOf(event);
-        group.commits();
+        group.onCommit();
         for (int range = 0; range < event.ranges(); range++) {
             GroupProgress progress = progress(group, event.rangePartition(range));
             long end = event.rangeEnd(range);

@@ -50,7 +50,7 @@ public final class ObservedGroup {
     }
 
     /** Notes that a member commits an offset, which the members of a share group cannot do. */
-    public void commits() {
+    public void onCommit() {
         commits = true;
     }
 

@@ -72,13 +72,17 @@ public final class DumpedPartition {
     /** Returns whether two replicas have an offset in common, or are both empty at the same one. */
     boolean hasComparedOffsets() {
         return replicas.values().stream()
-                .anyMatch(one -> 1
-                        < replicas.values().stream()
-                                .filter(other -> other.covers(one.startOffset())
-                                        ? one.covers(one.startOffset())
-                                        : other.startOffset() == one.startOffset()
-                                                && other.endOffset() == one.endOffset())
-                                .count());
+                .anyMatch(one -> replicas.values().stream()
+                                .filter(other -> sharesStart(one, other))
+                                .count()
+                        > 1);
+    }
+
+    /** Returns whether another replica has the first offset of one, or both are empty at that offset. */
+    private static boolean sharesStart(DumpedReplica one, DumpedReplica other) {
+        return other.covers(one.startOffset())
+                ? one.covers(one.startOffset())
+                : other.startOffset() == one.startOffset() && other.endOffset() == one.endOffset();
     }
 
     /** Returns the name of the file with the first segment of a replica. */
