@@ -26,8 +26,8 @@ public final class TraceBinding {
     }
 
     /**
-     * Returns the trace, which reads as absent if it is damaged or belongs to another run. That the history declares it
-     * and the file is absent is a problem too. It is verified on first use.
+     * Returns the trace, which is verified on first use. It has a problem, and reads as absent, if it is damaged,
+     * belongs to another run, or is missing although the history records its checksum.
      */
     public static TraceFile bind(TraceFile trace, HistoryIndex history) {
         return trace.verifiedBy(new TraceBinding(trace, history)::problem);

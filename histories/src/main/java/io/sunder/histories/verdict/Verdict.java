@@ -302,7 +302,7 @@ public record Verdict(
         return Responsibility.of(this);
     }
 
-    /** Returns the leader that went on acknowledging after an election, with all the records that were lost so. */
+    /** Returns the leader that went on acknowledging after an election, with the total of those lost records. */
     public Optional<Extent.ReplacedLeader> replacedLeader(Extent.Cause election) {
         return breaches.stream()
                 .flatMap(found -> found.extents().stream())

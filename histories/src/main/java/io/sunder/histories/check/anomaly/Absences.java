@@ -48,7 +48,9 @@ final class Absences {
     /** For each row, the first gap after its last read, if that may be the fault of the gap's reader. */
     private final Int2ObjectOpenHashMap<Disappearance> singleSkips = new Int2ObjectOpenHashMap<>(0);
 
+    /** For each row, the process of the first continuing reader that skipped it after its last read. */
     private final Int2LongOpenHashMap skippedBy = new Int2LongOpenHashMap(0);
+
     private final BitSet skippedByFinalRead = new BitSet(0);
     private final Long2LongOpenHashMap latestSentBelow = new Long2LongOpenHashMap(0);
     private final long latestSentInCompleteRead;

@@ -44,8 +44,8 @@ public final class IsrMembers {
                         .filter(commitment ->
                                 isIncomplete(partition, log, commitment) && !isReportedLost(partition, log))
                         .ifPresent(commitment -> {
-                            // A replica that enters the ISR by an unclean election has the records only after it has
-                            // learned of that.
+                            // A replica that an unclean election puts into the ISR may lack records until it has
+                            // learned of that election.
                             Ruling ruling = partition
                                     .replicaLosses()
                                     .ofElectedReplica(log.replica(), commitment.event(), log.requestEvent());

@@ -99,7 +99,7 @@ public final class MissingRecords {
             (torn ? partition.scope().missing() : partition.scope().lost())
                     .add(new MissingRecord(partition.number(), row, ruling, gone.event(), gone.detail()));
         }
-        // Beside a violation, a record that was only read may be one that never belonged to the log.
+        // Skip an unacknowledged record whose absence another violation covers: it may never have been in the log.
         if (records.acked(row) || (vanished && !(listedElsewhere && ruling.isForbidden()))) {
             AnomalyKind kind = vanished ? AnomalyKind.VANISHED_READ : kind(ruling);
             report.add(anomaly(kind, ruling, row, gone.detail(), gone.event())

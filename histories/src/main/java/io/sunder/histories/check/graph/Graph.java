@@ -88,7 +88,10 @@ public final class Graph {
         return found;
     }
 
-    /** Makes a component of the open nodes from a position on. They then lower the low-link value of no other node. */
+    /**
+     * Removes the open nodes from a position on, which form a component. Their low-link values become the maximum, so
+     * that later edges to them have no effect.
+     */
     private static void close(IntArrayList open, int from, int[] lowest, List<int[]> found) {
         for (int i = from; i < open.size(); i++) {
             lowest[open.getInt(i)] = Integer.MAX_VALUE;

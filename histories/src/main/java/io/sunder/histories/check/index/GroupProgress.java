@@ -83,7 +83,6 @@ public final class GroupProgress {
      *
      * @param transaction the transaction's id in {@link Transactions}
      * @param declared true if the transaction declared the range, false if it is inferred from its polls
-     *
      */
     public record Consumption(long from, long to, int transaction, boolean declared) {}
 

@@ -150,7 +150,7 @@ final class PollIndexer implements PositionSteps {
         PartitionIndex index = partitions.apply(at.partition());
         boolean member = consumer.group().isPresent();
         Gaps.Kind kind = gapKind(jump, at, member);
-        // A step back is one anomaly, so the consumer may return to where it was, unless the log is another one now.
+        // Omit the part of a jump that only undoes a step back, which is already an anomaly, unless the log changed.
         long before = kind == Gaps.Kind.BETWEEN_POLLS_OF_GROUP ? at.highest() : reading(at).wentBackFrom;
         boolean returns = jump.from() < before
                 && (before < jump.to() || member)

@@ -35,7 +35,7 @@ final class ReadDelays implements PositionSteps {
         this.times = times;
     }
 
-    /** Returns the waiter that a consumer is, or is a member of. */
+    /** Returns the waiter of a consumer's group or, if it has no group, its own. */
     Waiter waiter(TrackedConsumer consumer) {
         ObservedGroup group = consumer.group().orElse(null);
         Waiter known = group == null ? consumers.get(consumer) : groups.get(group);

@@ -98,7 +98,7 @@ final class Assignments {
         return group;
     }
 
-    /** Makes a member of a consumer whose subscription is not recorded. */
+    /** Adds a consumer to its group, although its subscription is not recorded. */
     private void joinUnrecorded(TrackedConsumer consumer, Event event, long invokeEvent) {
         consumer.positions.values().forEach(at -> end(consumer, at.cursor));
         consumer.positions = new Int2ObjectOpenHashMap<>();

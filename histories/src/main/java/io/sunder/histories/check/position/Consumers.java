@@ -14,7 +14,7 @@ public final class Consumers {
     private final Long2ObjectOpenHashMap<TrackedConsumer> byProcess = new Long2ObjectOpenHashMap<>();
     private final Map<String, ObservedGroup> groups = new LinkedHashMap<>();
 
-    /** Returns the consumer that a process is, and adds it if it is new. */
+    /** Returns the consumer of a process, and adds it if it is new. */
     public TrackedConsumer of(long process) {
         return byProcess.computeIfAbsent(process, TrackedConsumer::new);
     }

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 
 /**
- * Gives the events of the nemesis and the observer their bounds. Only this class knows whether a history was recorded.
+ * Gives the events of the nemesis and the observer their bounds. The timelines then treat all histories alike.
  *
  * <p>A recorded event lags its fact, so its recorder adds a bound, such as {@code as-of}. An event without its bound
  * proves less, and is listed as {@linkplain #missing missing evidence}. An event that was written by hand or converted

@@ -239,7 +239,7 @@ public final class Faults {
         return Optional.ofNullable(notesByBeginEvent.get(fault.beginIndex()));
     }
 
-    /** Returns what a timeline says about a fault. If its events do not say, that is its kind and its targets. */
+    /** Returns a fault's sentences for a timeline. If its events have none, they name its kind and its targets. */
     public Wording wording(RecordedFault fault) {
         return wordingsByBeginEvent.getOrDefault(
                 fault.beginIndex(), Wording.ofKind(fault.kind()).filled(fault.targets(), Map.of()));

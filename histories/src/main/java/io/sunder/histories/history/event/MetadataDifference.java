@@ -39,7 +39,7 @@ public record MetadataDifference(
         LOG_DIRS,
         /** The log directory of one replica, for which the metadata log has none. */
         UNASSIGNED_DIR,
-        /** The size of the copy of a replica that it is moving to another log directory. The log has no such state. */
+        /** The copied size of a replica that is moving to another log directory. The metadata log does not have it. */
         MOVE
     }
 
