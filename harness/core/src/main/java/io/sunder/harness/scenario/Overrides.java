@@ -1,5 +1,6 @@
 package io.sunder.harness.scenario;
 
+import io.sunder.harness.broker.BootstrapTarget;
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
@@ -26,7 +27,6 @@ public final class Overrides {
     /** Changes nothing. */
     public static final Overrides NONE = new Overrides(List.of());
 
-    private static final String EXISTING_CLUSTER = "bootstrap:";
     private static final List<String> PROPERTIES = List.of("properties");
     private static final List<String> LOGIN_PROPERTIES = List.of("target", "client");
 
@@ -60,9 +60,12 @@ public final class Overrides {
     public Overrides target(String origin, String target) {
         return and(
                 origin,
-                root -> target.startsWith(EXISTING_CLUSTER)
+                root -> target.startsWith(BootstrapTarget.PREFIX)
                                 && root.at(LOGIN_PROPERTIES).isPresent()
-                        ? root.with(List.of("target", "bootstrap"), target.substring(EXISTING_CLUSTER.length()), origin)
+                        ? root.with(
+                                List.of("target", "bootstrap"),
+                                target.substring(BootstrapTarget.PREFIX.length()),
+                                origin)
                         : root.with(List.of("target"), target, origin));
     }
 

@@ -1,5 +1,6 @@
 package io.sunder.harness.scenario;
 
+import io.sunder.harness.broker.BootstrapTarget;
 import io.sunder.harness.broker.Security;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.error.ScenarioException;
@@ -214,7 +215,8 @@ public final class ScenarioFile {
 
     private static String target(YamlValue value) {
         return value.isMap()
-                ? "bootstrap:" + ScenarioSyntax.EXISTING_CLUSTER.entries(value).text("bootstrap")
+                ? BootstrapTarget.PREFIX
+                        + ScenarioSyntax.EXISTING_CLUSTER.entries(value).text("bootstrap")
                 : value.text();
     }
 
