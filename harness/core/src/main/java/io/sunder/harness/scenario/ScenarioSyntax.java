@@ -54,12 +54,8 @@ public final class ScenarioSyntax {
 
     private static final Syntax NODE_NAMES = ChoiceSyntax.mappingOr(
             DictionarySyntax.of(NameSyntax.NODES),
-            new ScalarSyntax(
-                    value -> {
-                        throw value.error(
-                                "names such as {slow: follower(orders-0)} were expected; the number of brokers is 'brokers'");
-                    },
-                    schema -> schema.putObject("not")));
+            alwaysInvalid(
+                    "names such as {slow: follower(orders-0)} were expected; the number of brokers is 'brokers'"));
 
     static final MappingSyntax SECURITY = MappingSyntax.of(
             key(
@@ -198,12 +194,14 @@ public final class ScenarioSyntax {
     }
 
     private static KeySyntax rejected(String name, String problem) {
-        return KeySyntax.internal(
-                name,
-                new ScalarSyntax(
-                        value -> {
-                            throw value.error(problem);
-                        },
-                        schema -> schema.putObject("not")));
+        return KeySyntax.internal(name, alwaysInvalid(problem));
+    }
+
+    private static Syntax alwaysInvalid(String problem) {
+        return new ScalarSyntax(
+                value -> {
+                    throw value.error(problem);
+                },
+                schema -> schema.putObject("not"));
     }
 }
