@@ -66,9 +66,10 @@ public final class TargetFile implements Target {
         ParseErrors errors = new ParseErrors();
         errors.check(root, TargetFileSyntax.FILE, Map.of());
         file = TargetFileSyntax.FILE.entries(root);
-        controller =
-                unchecked("controller").flatMap(one -> errors.read(() -> TargetFileSyntax.CONTROLLER.entries(one)));
-        unchecked("services")
+        // A section is read even if it has errors, because other sections refer to its placeholders.
+        controller = file.unchecked("controller")
+                        .flatMap(one -> errors.read(() -> TargetFileSyntax.CONTROLLER.entries(one)));
+        file.unchecked("services")
                 .flatMap(all -> errors.read(() -> limited(all, MAX_SERVICES)))
                 .orElse(Map.of())
                 .forEach((service, value) -> errors.read(() -> TargetFileSyntax.SERVICE.entries(value))
@@ -84,11 +85,6 @@ public final class TargetFile implements Target {
         faults = file.find("faults")
                 .map(all -> all.list().stream().map(YamlValue::text).toList())
                 .orElse(TargetFileSyntax.DEFAULT_FAULTS);
-    }
-
-    /** Returns a section even if it has errors, because other sections refer to its placeholders. */
-    private Optional<YamlValue> unchecked(String key) {
-        return Optional.ofNullable(file.byKey().get(key));
     }
 
     private OptionalInt readFirstId() {

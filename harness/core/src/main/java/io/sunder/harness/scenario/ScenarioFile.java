@@ -112,19 +112,18 @@ public final class ScenarioFile {
         ParseErrors errors = new ParseErrors();
         Entries written = ScenarioSyntax.FILE.entries(root);
         Entries file = asPlanned ? withPlannedSteps(written) : written;
-        Optional.ofNullable(file.byKey().get("workload")).ifPresent(WorkloadParser::requireInstalled);
+        file.unchecked("workload").ifPresent(WorkloadParser::requireInstalled);
         var name = errors.read(
                 () -> file.find("name").map(ScenarioFile::name).orElseGet(() -> defaultName(root.source())));
         ClusterSettings cluster = cluster(file, errors);
-        Optional<YamlValue> topicList = Optional.ofNullable(file.byKey().get("topics"));
-        List<String> required = Optional.ofNullable(file.byKey().get("workload"))
-                .map(WorkloadParser::topicsOf)
-                .orElse(List.of());
+        Optional<YamlValue> topicList = file.unchecked("topics");
+        List<String> required =
+                file.unchecked("workload").map(WorkloadParser::topicsOf).orElse(List.of());
         var topics = errors.read(() -> TopicSpec.parse(root, topicList, required, cluster));
         var expect = errors.read(() -> ExpectedVerdict.parse(file.required("expect")));
         var workload = errors.read(
                 () -> workload(file, expect.map(ExpectedVerdict::verdict).orElse("invalid")));
-        Optional<YamlValue> faults = Optional.ofNullable(file.byKey().get("faults"));
+        Optional<YamlValue> faults = file.unchecked("faults");
         // Random faults are spread over the time limit, so a run with a nemesis cannot end with its steps.
         boolean endsWithSteps = faults.filter(ScheduleReader::hasSteps).isPresent()
                 && !file.byKey().containsKey("time-limit")
@@ -133,7 +132,7 @@ public final class ScenarioFile {
                 .filter(limit -> !endsWithSteps)
                 .orElse(NO_TIME_LIMIT);
         ClusterNames ofCluster = names(TopicSpec.partitionsOf(topicList, required, cluster), workload, cluster);
-        ClusterNames names = Optional.ofNullable(file.byKey().get("nodes"))
+        ClusterNames names = file.unchecked("nodes")
                 .filter(YamlValue::isMap)
                 .map(nodes -> ofCluster.withNodes(nodes, errors))
                 .orElse(ofCluster);

@@ -340,9 +340,14 @@ public final class YamlValue {
         /** Returns the value of a key, or its default. */
         public Optional<YamlValue> find(String key) {
             KeySyntax declared = declared(key);
-            return Optional.ofNullable(byKey.get(key))
+            return unchecked(key)
                     .map(declared.syntax()::require)
                     .or(() -> declared.defaultValue().map(text -> owner.implicit(key, text)));
+        }
+
+        /** Returns the value of a key as it is written, even if it is invalid. Ignores the default. */
+        public Optional<YamlValue> unchecked(String key) {
+            return Optional.ofNullable(byKey.get(key));
         }
 
         /** Returns the value of a key that is required or has a default. */
