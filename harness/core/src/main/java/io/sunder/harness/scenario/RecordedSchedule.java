@@ -19,6 +19,9 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
     /** The key under which a scenario with steps keeps its planned {@code faults} and limits. */
     public static final String STEPS = "planned-steps";
 
+    /** The keys of a scenario that are kept under {@link #STEPS}. */
+    static final List<String> STEP_KEYS = List.of("faults", "time-limit", "after-last-heal");
+
     public RecordedSchedule {
         run = Map.copyOf(run);
     }

@@ -117,7 +117,7 @@ public final class ScenarioWriter {
     /** Returns the masked {@code faults} of a scenario, and the keys that end its workload. */
     public static Map<String, Object> steps(Scenario scenario) {
         Map<String, Object> entries = entries(scenario, faults(scenario.withoutSecrets()));
-        entries.keySet().retainAll(List.of("time-limit", "after-last-heal", "faults"));
+        entries.keySet().retainAll(RecordedSchedule.STEP_KEYS);
         return entries;
     }
 
