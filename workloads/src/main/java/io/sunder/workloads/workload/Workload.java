@@ -156,6 +156,11 @@ public abstract class Workload {
         return Registered.WORKLOADS;
     }
 
+    /** Returns the workload of a scenario that names none. */
+    public static Workload byDefault() {
+        return all().get(0);
+    }
+
     /** Returns the name used in scenarios. */
     public final String name() {
         return name;

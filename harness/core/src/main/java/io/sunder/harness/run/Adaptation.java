@@ -48,7 +48,7 @@ public final class Adaptation {
         if (canReadFromFollowers(scenario) && !canReadFromFollowers(adapted)) {
             notes.accept("the workload log, because no follower can serve the consumers");
             adapted = adapted.withWorkload(new WorkloadSettings(
-                    Workload.all().get(0), adapted.workload().values()));
+                    Workload.byDefault(), adapted.workload().values()));
         }
         adapted = withSupportedFaults(adapted, notes);
         return remedy(adapted, new RunParts().validate(adapted, cluster), notes);

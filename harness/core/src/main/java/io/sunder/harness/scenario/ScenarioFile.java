@@ -178,7 +178,7 @@ public final class ScenarioFile {
     private static WorkloadSettings workload(Entries file, String expected) {
         return file.find("workload")
                 .map(workload -> WorkloadParser.parse(workload, expected))
-                .orElseGet(() -> WorkloadSettings.of(Workload.all().get(0)));
+                .orElseGet(() -> WorkloadSettings.of(Workload.byDefault()));
     }
 
     private static ClusterNames names(

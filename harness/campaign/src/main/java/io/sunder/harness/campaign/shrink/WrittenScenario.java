@@ -165,7 +165,7 @@ public final class WrittenScenario {
         }
         if (workload.filter(name -> paths.contains(name.path())).isPresent()) {
             at(WORKLOAD).orElseThrow().map().forEach((key, value) -> {
-                if (Workload.all().get(0).settings().stream()
+                if (Workload.byDefault().settings().stream()
                         .noneMatch(setting -> setting.key().equals(key))) {
                     paths.add(value.path());
                 }

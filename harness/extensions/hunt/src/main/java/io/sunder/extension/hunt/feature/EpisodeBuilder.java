@@ -53,7 +53,7 @@ public final class EpisodeBuilder {
     private final Map<String, String> clientProperties;
     private final Map<String, String> topicConfig = new HashMap<>(Map.of("min.insync.replicas", "2"));
     private ClusterSettings cluster = new ClusterSettings(3, 1, NODE_PROPERTIES, Map.of());
-    private WorkloadSettings workload = WorkloadSettings.of(Workload.all().get(0));
+    private WorkloadSettings workload = WorkloadSettings.of(Workload.byDefault());
     private int partitions = EpisodeDraw.BROKER_ORDERS.size();
     private int maxPartitions = Integer.MAX_VALUE;
 
