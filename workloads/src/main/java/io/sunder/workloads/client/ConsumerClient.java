@@ -63,11 +63,6 @@ public interface ConsumerClient {
 
     void close(Duration timeout);
 
-    /** Adapts an in-process Kafka consumer that has the default {@code max.poll.interval.ms}. */
-    static ConsumerClient of(Consumer<byte[], byte[]> consumer) {
-        return of(consumer, Map.of());
-    }
-
     /** Adapts an in-process Kafka consumer that was opened with these properties. */
     static ConsumerClient of(Consumer<byte[], byte[]> consumer, Map<String, Object> properties) {
         Duration maxPollInterval = Optional.ofNullable(properties.get(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG))

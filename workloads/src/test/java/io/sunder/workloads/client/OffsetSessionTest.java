@@ -64,7 +64,7 @@ class OffsetSessionTest {
     void open(@TempDir Path folder) {
         run = new RecordedRun(folder);
         session = new OffsetSession(
-                new ClientPair(ProducerClient.of(producer), ConsumerClient.of(consumer)),
+                new ClientPair(ProducerClient.of(producer), ConsumerClient.of(consumer, Map.of())),
                 "t",
                 "g",
                 new Recording(run.recorder(), new WorkloadRecords(List.of(PARTITION), 0, 16)));

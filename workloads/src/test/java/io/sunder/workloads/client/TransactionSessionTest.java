@@ -70,7 +70,7 @@ class TransactionSessionTest {
         session = new TransactionSession(
                 "t",
                 ProducerClient.of(producer),
-                new RecordedConsumer(ConsumerClient.of(consumer), recording, records.ofFirstTopic()),
+                new RecordedConsumer(ConsumerClient.of(consumer, Map.of()), recording, records.ofFirstTopic()),
                 mistake,
                 recording);
         assertTrue(session.start());

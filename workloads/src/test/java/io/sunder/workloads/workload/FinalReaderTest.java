@@ -211,7 +211,7 @@ class FinalReaderTest {
     private FinalReader reader() {
         Recording recording = new Recording(run.recorder(), records);
         return new FinalReader(
-                read -> new RecordedConsumer(ConsumerClient.of(consumers.remove()), recording, read),
+                read -> new RecordedConsumer(ConsumerClient.of(consumers.remove(), Map.of()), recording, read),
                 records,
                 () -> acknowledged,
                 clock,

@@ -350,7 +350,7 @@ class GroupWorkloadTest {
     }
 
     private RecordedConsumer consumer(Member member) {
-        return new RecordedConsumer(ConsumerClient.of(member), recording, records);
+        return new RecordedConsumer(ConsumerClient.of(member, Map.of()), recording, records);
     }
 
     @Test

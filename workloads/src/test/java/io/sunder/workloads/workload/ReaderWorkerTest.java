@@ -227,6 +227,6 @@ class ReaderWorkerTest {
 
     private ReaderWorker<RecordedConsumer> worker(ReaderWorker.Reading<RecordedConsumer> reading) {
         return new ReaderWorker<>(
-                () -> new RecordedConsumer(ConsumerClient.of(consumers.remove()), recording, records), reading, clock);
+                () -> new RecordedConsumer(ConsumerClient.of(consumers.remove(), Map.of()), recording, records), reading, clock);
     }
 }

@@ -305,7 +305,7 @@ class RunningWorkloadTest {
 
             @Override
             public ConsumerClient consumer(Map<String, Object> properties) {
-                return ConsumerClient.of(consumers.get());
+                return ConsumerClient.of(consumers.get(), Map.of());
             }
         };
     }

@@ -125,7 +125,7 @@ class AppendedEventsTest {
                 AppendedEvents events = new AppendedEvents(
                         folder.resolve("appended.jsonl"), List.of("mine-0"), history, Clock.system())) {
             Files.writeString(folder.resolve("appended.jsonl"), appended.replace('\'', '"'), StandardOpenOption.APPEND);
-            problems = events.finish(() -> ConsumerClient.of(broker), firstOffsets, Duration.ofSeconds(30));
+            problems = events.finish(() -> ConsumerClient.of(broker, Map.of()), firstOffsets, Duration.ofSeconds(30));
         }
         return HistoryCheck.check(file);
     }
