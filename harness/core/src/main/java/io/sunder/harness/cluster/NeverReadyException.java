@@ -1,5 +1,6 @@
 package io.sunder.harness.cluster;
 
+import io.sunder.harness.broker.Node;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.histories.history.event.NodeEvent;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class NeverReadyException extends ClusterException {
         this(
                 failure + ": " + node.node() + " exited: " + exit.exception().orElseThrow(),
                 node.files().logTail(),
-                exit.showsDefect() ? events(node.node().id(), node.node().role().name(), exit) : List.of());
+                exit.showsDefect() ? events(node.node(), exit) : List.of());
     }
 
     private NeverReadyException(String summary, String logs, List<NodeEvent> events) {
@@ -33,11 +34,12 @@ public final class NeverReadyException extends ClusterException {
         this.events = events;
     }
 
-    private static List<NodeEvent> events(int node, String roleName, NodeExit exit) {
-        NodeEvent.Role role = NodeEvent.Role.valueOf(roleName);
+    private static List<NodeEvent> events(Node node, NodeExit exit) {
+        NodeEvent.Role role = NodeEvent.Role.valueOf(node.role().name());
         return List.of(
-                new NodeEvent.Started(node, 1, role),
-                new NodeEvent.Exited(node, 1, role, Optional.of(exit.cause()), exit.status(), exit.exception(), false));
+                new NodeEvent.Started(node.id(), 1, role),
+                new NodeEvent.Exited(
+                        node.id(), 1, role, Optional.of(exit.cause()), exit.status(), exit.exception(), false));
     }
 
     /** Returns the start and the exit of the node that a programming error ended; empty if there is no such node. */
