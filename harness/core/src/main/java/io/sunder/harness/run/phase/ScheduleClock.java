@@ -47,17 +47,17 @@ public final class ScheduleClock {
      * Waits until {@code ready} holds, and delays the schedule by the time that its first fault is then overdue. Does
      * not wait if no fault has a fixed time, or if one is due at time zero: that fault targets the first requests.
      */
-    void awaitFirstAcknowledgement(List<? extends ScheduleEntry> faults, BooleanSupplier ready)
+    void awaitFirstAcknowledgement(List<? extends ScheduleEntry> entries, BooleanSupplier ready)
             throws InterruptedException {
-        await(faults, ready, FIRST_ACK_TIMEOUT);
+        await(entries, ready, FIRST_ACK_TIMEOUT);
     }
 
     /**
      * Like {@link #awaitFirstAcknowledgement}, until {@code limit} at the latest. Time stands still at the first fault.
      */
-    public void await(List<? extends ScheduleEntry> faults, BooleanSupplier ready, Duration limit)
+    public void await(List<? extends ScheduleEntry> entries, BooleanSupplier ready, Duration limit)
             throws InterruptedException {
-        Duration first = firstFixedTime(faults);
+        Duration first = firstFixedTime(entries);
         if (first.isZero()) {
             return;
         }
@@ -72,12 +72,12 @@ public final class ScheduleClock {
         }
     }
 
-    private static Duration firstFixedTime(List<? extends ScheduleEntry> faults) {
-        Stream<Duration> ofFirstStep = faults.stream()
+    private static Duration firstFixedTime(List<? extends ScheduleEntry> entries) {
+        Stream<Duration> ofFirstStep = entries.stream()
                 .limit(1)
                 .flatMap(
                         entry -> entry instanceof ScheduleEntry.Sleep sleep ? Stream.of(sleep.time()) : Stream.empty());
-        Stream<Duration> ofFaults = faults.stream()
+        Stream<Duration> ofFaults = entries.stream()
                 .flatMap(entry -> entry instanceof FaultSpec fault && fault.anchor() instanceof Anchor.At at
                         ? Stream.of(at.time())
                         : Stream.empty());
