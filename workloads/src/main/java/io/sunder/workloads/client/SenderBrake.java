@@ -39,7 +39,7 @@ public final class SenderBrake {
     /**
      * Installs the brake and returns the producer. Does nothing if this release's sensors are inaccessible.
      *
-     * @param slowdown that of a {@link PollRate}, which is another class in the loader of another release
+     * @param slowdown the value of a {@link PollRate}; an {@code int}, because the caller may have another class loader
      */
     public static <K, V> KafkaProducer<K, V> install(KafkaProducer<K, V> producer, int slowdown) {
         try {

@@ -105,7 +105,10 @@ final class WatchedClients implements KafkaClients {
                 .toList();
     }
 
-    /** Looks through the plain {@link KafkaException}s in which clients wrap errors. A retriable one is then fatal. */
+    /**
+     * Removes the plain {@link KafkaException}s in which clients wrap errors. The wrapper of a retriable error is kept,
+     * because the client has made that error fatal.
+     */
     private static Throwable unwrapped(Throwable error) {
         Throwable cause = error.getCause();
         return error.getClass() == KafkaException.class && cause != null && !(cause instanceof RetriableException)

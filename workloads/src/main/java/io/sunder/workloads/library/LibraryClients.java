@@ -81,7 +81,7 @@ public final class LibraryClients implements KafkaClients {
         }
     }
 
-    /** The defaults of {@code acks} and {@code enable.idempotence} were different before 3.2. */
+    /** Sets {@code acks} and {@code enable.idempotence} explicitly, because their defaults differed before 3.2. */
     @Override
     public ProducerClient producer(Map<String, Object> properties) {
         Map<String, Object> all = new HashMap<>(EffectiveContract.withExplicitGuarantees(properties));

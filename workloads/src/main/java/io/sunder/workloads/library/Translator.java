@@ -129,7 +129,7 @@ final class Translator {
         Object run() throws ReflectiveOperationException;
     }
 
-    /** Kafka loads the classes that its settings name with the context class loader. */
+    /** Makes a call with the source as the context class loader, from which Kafka loads its plug-ins. */
     private Object inSource(ReflectiveCall call) throws Throwable {
         Thread thread = Thread.currentThread();
         ClassLoader context = thread.getContextClassLoader();
@@ -225,7 +225,7 @@ final class Translator {
                 read(value, "serializedValueSize", Integer.class));
     }
 
-    /** A poll has returned the next offsets since 4.0. */
+    /** Copies the result of a poll. Releases before 4.0 do not report the next offsets. */
     @SuppressWarnings("unchecked") // the workloads use only byte arrays
     private ConsumerRecords<byte[], byte[]> records(Object value) throws ReflectiveOperationException {
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> byPartition = new LinkedHashMap<>();

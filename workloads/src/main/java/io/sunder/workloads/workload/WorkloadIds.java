@@ -14,7 +14,7 @@ import org.apache.kafka.clients.CommonClientConfigs;
  * @param topic the name of the run's first topic
  */
 public record WorkloadIds(WorkloadSettings settings, String topic) {
-    /** Ends an id that stands for one id for each positive number. */
+    /** The placeholder for any positive number at the end of an id. */
     private static final String NUMBER = "N";
 
     /** Returns the transactional ids. A final {@code -N} stands for any positive number. */

@@ -47,7 +47,7 @@ public enum Capability {
         return description;
     }
 
-    /** Returns the capability to which the API that a workload requires belongs. */
+    /** Returns the capability of a target that supports an API which a workload requires. */
     public static Capability providing(ApiKeys api) {
         return switch (api) {
             case END_TXN -> TRANSACTIONS;

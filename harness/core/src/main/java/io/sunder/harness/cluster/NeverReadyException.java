@@ -42,7 +42,7 @@ public final class NeverReadyException extends ClusterException {
                         node.id(), 1, role, Optional.of(exit.cause()), exit.status(), exit.exception(), false));
     }
 
-    /** Returns the start and the exit of the node that a programming error ended; empty if there is no such node. */
+    /** Returns the events of the node's start and exit if a programming error caused the exit, and otherwise none. */
     public List<NodeEvent> events() {
         return events;
     }

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * All {@link RunPart}s of a run. Each step is passed to those of the extensions, and then to the core's own, which so
+ * All {@link RunPart}s of a run. Each step is passed to the parts of the extensions first, so the core's own parts
  * collect their evidence last.
  */
 final class RunParts implements RunPart {

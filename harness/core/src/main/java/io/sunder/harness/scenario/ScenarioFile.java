@@ -157,6 +157,7 @@ public final class ScenarioFile {
                 schedule.orElse(new Schedule(names.named(), List.of())),
                 nemesis.orElseThrow(),
                 expect.orElseThrow());
+        // Capping the triggers at the derived time limit keeps them from waiting for NO_TIME_LIMIT.
         return endsWithSteps
                 ? scenario.withTimeLimit(scenario.endingWithSteps().limits().time())
                         .endingWithSteps()

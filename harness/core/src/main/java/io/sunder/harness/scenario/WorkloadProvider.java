@@ -23,6 +23,6 @@ public interface WorkloadProvider extends Extension {
     /** Returns the workload's own keys, in the form that {@link #read} accepts. */
     Map<String, Object> write(WorkloadSettings settings);
 
-    /** Returns the topics that a {@code workload} needs. That may be invalid, or be another workload. */
+    /** Returns the topics that a {@code workload} needs. The value may be invalid, or describe another workload. */
     List<String> topicsOf(YamlValue workload);
 }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Puts faults on links into words. {@code text} lists the nodes or clients at some ends of links. */
+/** Describes faults on links for a timeline. {@code text} formats ends of links as a list of nodes or clients. */
 record LinkWording(Map<LinkId, Direction> links, Function<Collection<String>, String> text) {
     /** Returns the wording of a kind of fault whose effect is a participle, such as {@code dropped}. */
     static Wording of(String participle) {

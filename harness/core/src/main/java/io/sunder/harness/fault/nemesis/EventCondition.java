@@ -101,7 +101,7 @@ public record EventCondition(EventFilter filter, int nth, Optional<After> after,
         return EventWatch.start(this, run);
     }
 
-    /** Is false for messages: a watch that started early would hold a matching message back at its link. */
+    /** Returns false for a message, because a watch that starts early would hold the message at its link. */
     @Override
     public boolean isChange() {
         return after.isEmpty() && maxWait.isEmpty() && !filter.kind().isMessage();

@@ -88,7 +88,7 @@ final class StepSequence {
         return Optional.ofNullable(ended);
     }
 
-    /** Returns whether a fault is listed before the current step. Only a wait may call it. */
+    /** Returns whether a fault is listed before the current step. Only the thread of the steps may call this. */
     boolean hasPassed(FaultSpec fault) {
         return entries.subList(0, next).contains(fault);
     }
@@ -186,7 +186,8 @@ final class StepSequence {
     private boolean heal(String id) {
         ScheduledFault fault = fault(id);
         if (fault.isWaiting() && !fault.spec().isOpenEnded()) {
-            return true; // it is not active, and a heal at its injection would take its duration away
+            // Its trigger has not fired. Waiting for that and healing it at once would cut its duration short.
+            return true;
         } else if (await(fault::isInjectionOver, NemesisClock.NO_DEADLINE)) {
             fault.heal();
         }
@@ -219,7 +220,7 @@ final class StepSequence {
                 && (wait.delay().isZero() || sleep(clock.now(), wait.delay()));
     }
 
-    /** Returns whether the condition holds, which it need not at the deadline or after a stop. */
+    /** Waits until a condition holds, the deadline passes or the steps stop. Returns whether the condition holds. */
     private boolean await(BooleanSupplier condition, Duration deadline) {
         while (!condition.getAsBoolean() && !stopped && clock.now().compareTo(deadline) < 0) {
             clock.awaitUninterruptibly(

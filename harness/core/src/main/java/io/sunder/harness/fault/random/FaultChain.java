@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The faults that a {@code FaultTemplate} draws: a first one, and any number that follow its injection. Each can wait
+ * The faults that one random draw yields: a first one, and any number that follow its injection. Each can wait
  * for a protocol event. If that does not occur soon, the fault is injected without it, so that the episode stays short.
  *
  * @param isLast whether the chain starts when all other faults are healed, instead of at its planned time

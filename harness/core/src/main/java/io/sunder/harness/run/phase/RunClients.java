@@ -93,7 +93,10 @@ public final class RunClients implements AutoCloseable {
         this.kafka = programs.isPresent() ? programs.get() : javaClients(run);
     }
 
-    /** The clients of a build with mutants get the property that switches them on, like its nodes. */
+    /**
+     * Returns the built-in client or a library. Clients from a build with mutants get the property that enables the
+     * mutants, as its nodes do.
+     */
     private static KafkaClients javaClients(RunContext run) {
         Scenario scenario = run.scenario();
         PollRate rate = RunWorkload.pollRate(scenario);

@@ -23,10 +23,10 @@ import java.util.stream.Stream;
  * kafka-clients, or a program.
  */
 public final class ClientChoice {
-    /** The kafka-clients of the target. It changes with the target, so a reference runs with its own. */
+    /** Selects the kafka-clients of the target. A run on a reference build therefore uses the client of that build. */
     public static final String OF_TARGET = "java:target";
 
-    /** The settings that need more than the protocol of client programs has. */
+    /** The settings that the protocol of client programs cannot express. */
     private static final List<Setting<?>> JAVA_ONLY = List.of(
             Workload.TOMBSTONE_PERCENT,
             Workload.SENDS_PER_FLUSH,
@@ -53,7 +53,7 @@ public final class ClientChoice {
         return !client.equals(Workload.CLIENT.defaultValue()) && !client.startsWith(LIBRARY);
     }
 
-    /** Returns whether the client is Sunder's own, which is also that of the default target. */
+    /** Returns whether the client is Sunder's own. That includes {@link #OF_TARGET} with the default release. */
     public static boolean isBuiltIn(Scenario scenario) {
         return scenario.workload().get(Workload.CLIENT).equals(Workload.CLIENT.defaultValue())
                 || owner(scenario).equals(Optional.of(new ApacheKafka.Release(ApacheKafka.DEFAULT_VERSION)));
