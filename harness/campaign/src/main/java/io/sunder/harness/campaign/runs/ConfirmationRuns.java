@@ -41,7 +41,7 @@ public final class ConfirmationRuns {
             throws InterruptedException {
         List<RunSummary> replays = new ArrayList<>();
         while (replays.size() < limit && replays.stream().noneMatch(symptom::isShownBy) && !outOfTime.getAsBoolean()) {
-            Optional<RunSummary> replay = runner.sample(attempts.apply(replays.size()), runner.executor());
+            Optional<RunSummary> replay = runner.sample(attempts.apply(replays.size()));
             if (replay.isEmpty()) {
                 break;
             }

@@ -53,7 +53,7 @@ public final class ParallelRunner {
     /**
      * Creates a runner with another way to execute runs.
      *
-     * @param executor executes the runs for which no executor is given; thread-safe if several jobs use it
+     * @param executor must be thread-safe if several jobs use it
      * @param nanoTime the monotonic clock that times the runs
      */
     public ParallelRunner(OngoingRuns runs, RunExecutor executor, LongSupplier nanoTime) {
@@ -77,7 +77,6 @@ public final class ParallelRunner {
         return new TimeBudget(limit, nanoTime);
     }
 
-    /** Returns the default executor. */
     public RunExecutor executor() {
         return executor;
     }
@@ -88,8 +87,8 @@ public final class ParallelRunner {
      * @return empty if the runner was stopped, even if the partial run showed an anomaly: counting only the partial
      *     runs with anomalies would bias the rate
      */
-    public Optional<RunSummary> sample(PlannedRun planned, RunExecutor executor) throws InterruptedException {
-        return run(planned, executor, result -> false);
+    public Optional<RunSummary> sample(PlannedRun planned) throws InterruptedException {
+        return run(planned, result -> false);
     }
 
     /**
@@ -173,7 +172,7 @@ public final class ParallelRunner {
             PlannedRun planned = next.get();
             inform(() -> listener.started(planned));
             // A partial run cannot show that the cluster is correct, but an anomaly in it is real.
-            Optional<RunSummary> result = run(planned, executor, partial -> partial.status() == Status.INVALID);
+            Optional<RunSummary> result = run(planned, partial -> partial.status() == Status.INVALID);
             if (result.isPresent()) {
                 RunSummary concluded = conclusion.apply(planned, result.get());
                 inform(() -> listener.completed(planned, concluded));
@@ -196,7 +195,7 @@ public final class ParallelRunner {
     }
 
     /** Returns empty, and deletes the run directory, if the runner was stopped and the result does not count. */
-    private Optional<RunSummary> run(PlannedRun planned, RunExecutor executor, Predicate<RunSummary> countsIfStopped)
+    private Optional<RunSummary> run(PlannedRun planned, Predicate<RunSummary> countsIfStopped)
             throws InterruptedException {
         if (isStopped()) {
             return Optional.empty();

@@ -69,7 +69,7 @@ public final class Reproduction {
      * Runs one more replay, and deletes its run unless it is {@link #kept}. Returns empty if the runner was stopped.
      */
     public Optional<RunSummary> replay(ParallelRunner runner, PlannedRun planned) throws InterruptedException {
-        Optional<RunSummary> replay = runner.sample(planned, runner.executor());
+        Optional<RunSummary> replay = runner.sample(planned);
         replay.ifPresent(replays::add);
         replay.filter(RunSummary::hasVerdict)
                 .ifPresent(result -> original.ifPresent(

@@ -64,7 +64,7 @@ final class ShrinkJob implements ShrinkListener {
     ShrinkReport run(List<SavedRun> real) throws InterruptedException {
         boolean simulated = task.run().runtime().replaysExactly();
         Rerun rerun = candidate ->
-                runner.sample(task.run().plan(candidate, store).withFollowUp(FollowUp.NONE), runner.executor());
+                runner.sample(task.run().plan(candidate, store).withFollowUp(FollowUp.NONE));
         Shrinker shrinker = simulated
                 ? Shrinker.forSimulation(rerun, symptom, task.times(), task.jobs(), directory.path(), budget, this)
                 : new Shrinker(rerun, symptom, task.times(), directory.path(), budget, this);
@@ -119,7 +119,7 @@ final class ShrinkJob implements ShrinkListener {
 
     /** Only the runs that show the anomaly are kept. */
     private CandidateEvaluator evaluatorOn(SavedRun run) {
-        Rerun rerun = candidate -> runner.sample(plan(run, candidate), runner.executor())
+        Rerun rerun = candidate -> runner.sample(plan(run, candidate))
                 .map(result -> symptom.isShownBy(result) ? result : result.deleteRun());
         return new CandidateEvaluator(
                 rerun, run.runtime().name(), symptom, new ResultFile(directory.path()), budget, listener);
@@ -133,7 +133,7 @@ final class ShrinkJob implements ShrinkListener {
     /** Simulated candidates get neither a report nor a replay. This runs the result with both. */
     private ShrinkResult withCompleteRun(ShrinkResult result) throws InterruptedException {
         Optional<RunSummary> complete =
-                runner.sample(plan(task.run(), result.smallest().orElseThrow()), runner.executor());
+                runner.sample(plan(task.run(), result.smallest().orElseThrow()));
         if (complete.filter(symptom::isShownBy).isEmpty()) {
             return result.unfinishedBecause(complete.map(last ->
                             "the smallest scenario did not show the anomaly again with its seed: " + last.reason())

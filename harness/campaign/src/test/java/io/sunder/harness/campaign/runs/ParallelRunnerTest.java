@@ -169,8 +169,8 @@ class ParallelRunnerTest {
     void aStoppedSampleNeverCounts() throws InterruptedException {
         ParallelRunner runner = runner(seed -> stopWith(Status.INVALID));
 
-        assertEquals(Optional.empty(), runner.sample(attempts(1).get(0), runner.executor()));
-        assertEquals(Optional.empty(), runner.sample(attempts(1).get(0), runner.executor()));
+        assertEquals(Optional.empty(), runner.sample(attempts(1).get(0)));
+        assertEquals(Optional.empty(), runner.sample(attempts(1).get(0)));
         assertEquals(List.of(1L), executed);
         assertFalse(Files.exists(directory.resolve("seed-1")));
     }

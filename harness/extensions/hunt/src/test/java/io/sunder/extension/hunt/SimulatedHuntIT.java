@@ -85,7 +85,7 @@ class SimulatedHuntIT {
         assertThat(text).contains("# non-default settings in the scenario: ", "auto.create.topics.enable=false");
 
         ParallelRunner runner = new ParallelRunner(new OngoingRuns());
-        RunSummary again = runner.sample(episode.plan(shrunk, folder.resolve("again")), runner.executor())
+        RunSummary again = runner.sample(episode.plan(shrunk, folder.resolve("again")))
                 .orElseThrow();
         assertThat(again.violations()).containsKey(AnomalyKind.LOST_WRITE.json());
     }

@@ -251,7 +251,7 @@ final class OutageLeads {
                         lead.scenario, lead.result.key(), lead.origin, lead.needsReference(), lead.nextSeed()));
             }
             if (lead.isProven()) {
-                runner.sample(PlannedRun.of(lead.nextDemonstration()).withFollowUp(FollowUp.REPORT), runner.executor())
+                runner.sample(PlannedRun.of(lead.nextDemonstration()).withFollowUp(FollowUp.REPORT))
                         .ifPresent(result -> addDemonstration(lead, result));
             }
         }

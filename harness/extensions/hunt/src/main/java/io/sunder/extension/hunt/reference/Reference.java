@@ -98,7 +98,7 @@ public final class Reference implements ReferenceBuild {
     @Override
     public boolean shows(RunSettings tested, Symptom symptom, ParallelRunner runner) throws InterruptedException {
         return obstacle(tested).isEmpty()
-                && runner.sample(PlannedRun.of(settings(tested)).withFollowUp(FollowUp.REPORT), runner.executor())
+                && runner.sample(PlannedRun.of(settings(tested)).withFollowUp(FollowUp.REPORT))
                         .map(RunSummary::deleteRun)
                         .filter(symptom::isShownBy)
                         .isPresent();

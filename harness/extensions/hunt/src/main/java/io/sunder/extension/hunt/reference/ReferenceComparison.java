@@ -286,7 +286,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         // Signatures need the dumps, which come with the report.
         PlannedRun planned =
                 PlannedRun.of(run.onReference() ? reference.settings(own) : own).withFollowUp(FollowUp.REPORT);
-        runner.sample(planned, runner.executor()).ifPresent(result -> complete(run, result));
+        runner.sample(planned).ifPresent(result -> complete(run, result));
     }
 
     private void complete(Sample run, RunSummary result) {
