@@ -62,34 +62,6 @@ public record RunSummary(
         RunFindings findings,
         Optional<Origin> origin) {
 
-    /** Creates a result without an origin. */
-    public RunSummary(
-            RunKey key,
-            Status status,
-            Status expected,
-            Map<String, Long> violations,
-            Liveness liveness,
-            String message,
-            double seconds,
-            String runPath,
-            List<String> details,
-            Optional<Provenance> provenance,
-            RunFindings findings) {
-        this(
-                key,
-                status,
-                expected,
-                violations,
-                liveness,
-                message,
-                seconds,
-                runPath,
-                details,
-                provenance,
-                findings,
-                Optional.empty());
-    }
-
     public RunSummary {
         violations = Collections.unmodifiableMap(new LinkedHashMap<>(violations));
         details = List.copyOf(details);
@@ -172,7 +144,8 @@ public record RunSummary(
                 "",
                 List.of(),
                 Optional.empty(),
-                RunFindings.NONE);
+                RunFindings.NONE,
+                Optional.empty());
     }
 
     /** Returns the result of a checked run, without a duration. */
@@ -197,7 +170,8 @@ public record RunSummary(
                         run.violations(),
                         EvidenceGaps.messages(verdict, expected, run.violations()),
                         expected.anomalies(),
-                        verdict.guarantees()));
+                        verdict.guarantees()),
+                Optional.empty());
     }
 
     private static String messageOf(Verdict verdict) {

@@ -57,7 +57,8 @@ class ReproductionTest {
                 "",
                 List.of(),
                 Optional.empty(),
-                RunFindings.NONE);
+                RunFindings.NONE,
+                Optional.empty());
     }
 
     private Reproduction mixed(boolean keepAll) throws InterruptedException {

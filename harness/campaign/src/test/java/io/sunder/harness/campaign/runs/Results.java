@@ -80,7 +80,8 @@ public final class Results {
                 "",
                 List.of(),
                 Optional.empty(),
-                RunFindings.NONE);
+                RunFindings.NONE,
+                Optional.empty());
     }
 
     /** Returns the result of a run with these violations. It is valid without any. */

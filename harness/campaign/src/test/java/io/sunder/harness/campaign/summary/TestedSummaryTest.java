@@ -48,7 +48,8 @@ class TestedSummaryTest {
                 "",
                 List.of(),
                 Optional.of(provenance),
-                RunFindings.NONE);
+                RunFindings.NONE,
+                Optional.empty());
     }
 
     @Test

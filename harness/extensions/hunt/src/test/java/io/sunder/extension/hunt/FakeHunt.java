@@ -114,7 +114,8 @@ final class FakeHunt {
                 directory.path().toString(),
                 List.of(),
                 Optional.empty(),
-                RunFindings.NONE);
+                RunFindings.NONE,
+                Optional.empty());
     }
 
     /** Ends with one of the example histories. */

@@ -172,7 +172,8 @@ class ReferenceCampaignTest {
                         groups,
                         groups.isEmpty() ? List.of() : gapsOfViolations,
                         expected,
-                        RunFindings.NONE.guarantees()));
+                        RunFindings.NONE.guarantees()),
+                Optional.empty());
     }
 
     private long runsOnReference() {
