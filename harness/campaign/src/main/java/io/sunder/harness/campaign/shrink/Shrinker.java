@@ -117,17 +117,9 @@ public final class Shrinker {
      * the rerun is stopped.
      *
      * @param concrete the recorded schedule of the original run, which has the injection time of each fault
+     * @param anomalyTimes the times at which the original run may already have had the anomaly, ascending; may be
+     *     empty. The first reduction tries to end the run soon after one of them, which makes all later runs cheaper
      * @throws RunException if the original scenario cannot be run
-     */
-    public ShrinkResult shrink(Scenario original, Scenario concrete) throws InterruptedException {
-        return shrink(original, concrete, List.of());
-    }
-
-    /**
-     * Like {@link #shrink(Scenario, Scenario)}, but first tries to end the run soon after the anomaly, which makes all
-     * later runs cheaper.
-     *
-     * @param anomalyTimes the times at which the original run may already have had the anomaly, ascending
      */
     public ShrinkResult shrink(Scenario original, Scenario concrete, List<Duration> anomalyTimes)
             throws InterruptedException {

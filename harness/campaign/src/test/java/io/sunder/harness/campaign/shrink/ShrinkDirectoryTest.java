@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -101,7 +102,7 @@ class ShrinkDirectoryTest {
                         RunDirectory.create(store, "s", Instant.now()).path().toString()));
         TimeBudget budget = new TimeBudget(TimeBudget.UNLIMITED);
         return new Shrinker(alwaysLoses, Symptom.of(AnomalyKind.LOST_WRITE), 3, path, budget, new ShrinkListener() {})
-                .shrink(scenario, scenario);
+                .shrink(scenario, scenario, List.of());
     }
 
     @Test

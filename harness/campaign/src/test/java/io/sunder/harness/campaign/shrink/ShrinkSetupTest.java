@@ -60,7 +60,7 @@ class ShrinkSetupTest {
         Rerun rerun = candidate -> Optional.of(candidate.faults().isEmpty() ? VALID : cluster.apply(candidate));
         TimeBudget budget = new TimeBudget(TimeBudget.UNLIMITED);
         return new Shrinker(rerun, Symptom.of(AnomalyKind.LOST_WRITE), 3, directory, budget, new ShrinkListener() {})
-                .shrink(original, original);
+                .shrink(original, original, List.of());
     }
 
     /** Returns whether a scenario has a setting that Sunder adds, because it either lists or implies it. */

@@ -73,7 +73,7 @@ class ShrinkerTest {
 
     private ShrinkResult shrink(Scenario scenario, FakeBroker broker, int times, Duration budget)
             throws InterruptedException {
-        return shrinker(directory, broker, times, budget).shrink(scenario, scenario);
+        return shrinker(directory, broker, times, budget).shrink(scenario, scenario, List.of());
     }
 
     static Shrinker shrinker(Path directory, FakeBroker broker, int times, Duration budget) {
@@ -263,7 +263,7 @@ class ShrinkerTest {
     }
 
     private ShrinkResult shrinkIn(Path other, FakeBroker broker) throws InterruptedException {
-        return shrinker(other, broker, 5, PLENTY).shrink(twenty(), twenty());
+        return shrinker(other, broker, 5, PLENTY).shrink(twenty(), twenty(), List.of());
     }
 
     @Test

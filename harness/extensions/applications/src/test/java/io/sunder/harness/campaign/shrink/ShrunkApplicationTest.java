@@ -6,6 +6,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,7 @@ class ShrunkApplicationTest {
         FakeBroker broker = new FakeBroker(1, scenario -> scenario.faults().isEmpty() ? Map.of() : Map.of(LOST, 1.0));
 
         Scenario smallest = ShrinkerTest.shrinker(directory, broker, 3, Duration.ofDays(30))
-                .shrink(original, original)
+                .shrink(original, original, List.of())
                 .smallest()
                 .orElseThrow();
 
