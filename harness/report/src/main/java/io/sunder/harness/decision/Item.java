@@ -57,11 +57,6 @@ public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.Ha
             episodes = List.copyOf(episodes);
         }
 
-        /** Returns whether at least nine tenths of some episodes, and at least one, were judged. */
-        public static boolean isEnough(long judged, long executed) {
-            return judged > 0 && 10 * judged >= 9 * executed;
-        }
-
         /** Returns whether an episode has passed, or has a finding that is not accepted. */
         public static boolean isJudged(Item episode) {
             return episode.result() == Result.PASSED
@@ -74,9 +69,10 @@ public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.Ha
             return episodes.stream().filter(Sample::isJudged).count();
         }
 
-        /** Returns whether so many episodes were judged that the others do not count. */
+        /** Returns whether at least one episode, and nine tenths of all, were judged. The others then do not count. */
         public boolean hasEnough() {
-            return isEnough(judged(), episodes.size());
+            long judged = judged();
+            return judged > 0 && 10 * judged >= 9L * episodes.size();
         }
 
         @Override

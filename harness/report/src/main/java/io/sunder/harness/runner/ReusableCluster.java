@@ -122,7 +122,9 @@ public final class ReusableCluster implements AutoCloseable {
                 directory.nodes() + " cannot be written", () -> Files.move(home.nodes(), directory.nodes()));
     }
 
-    private void shutDown() {
+    /** Stops the cluster and deletes its files. */
+    @Override
+    public void close() {
         if (!stopped) {
             stopped = true;
             try {
@@ -131,12 +133,6 @@ public final class ReusableCluster implements AutoCloseable {
                 runs.leave(stop);
             }
         }
-    }
-
-    /** Stops the cluster and deletes its files. */
-    @Override
-    public void close() {
-        shutDown();
         home.delete();
     }
 }

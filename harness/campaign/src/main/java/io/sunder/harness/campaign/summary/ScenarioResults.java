@@ -72,11 +72,7 @@ record ScenarioResults(String scenario, List<RunSummary> results) {
                 .toList();
     }
 
-    double seconds() {
-        return results.stream().mapToDouble(RunSummary::seconds).sum();
-    }
-
     public long roundedSeconds() {
-        return Math.round(seconds());
+        return Math.round(results.stream().mapToDouble(RunSummary::seconds).sum());
     }
 }
