@@ -1,6 +1,6 @@
 package io.sunder.harness.junit;
 
-import java.util.Locale;
+import io.sunder.harness.io.yaml.YamlValue;
 import java.util.Optional;
 
 /** What Sunder's own clients do during a test; see {@link SunderTest#workload}. */
@@ -20,8 +20,6 @@ public enum WorkloadType {
 
     /** Returns the name in scenario files, or empty for the default. */
     Optional<String> scenarioName() {
-        return this == DEFAULT
-                ? Optional.empty()
-                : Optional.of(name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        return this == DEFAULT ? Optional.empty() : Optional.of(YamlValue.keyword(this));
     }
 }

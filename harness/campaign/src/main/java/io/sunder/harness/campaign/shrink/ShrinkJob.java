@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -97,9 +96,8 @@ final class ShrinkJob implements ShrinkListener {
         if (result.unfinished().isPresent()) {
             return result;
         }
-        List<Decision> accepted = new ArrayList<>(
-                result.decisions().stream().filter(Decision::kept).toList());
-        Collections.reverse(accepted);
+        List<Decision> accepted =
+                result.decisions().stream().filter(Decision::kept).toList().reversed();
         for (SavedRun run : real) {
             try {
                 Validation.require(run.plan(accepted.get(0).candidate(), store).settings());

@@ -114,7 +114,7 @@ public final class ReportCommand implements Callable<Integer> {
         try (Console console = StandardOutput.console()) {
             console.verbatim(console.render(summary));
         }
-        return Outcome.UNKNOWN.exitCode();
+        return ExitCode.UNKNOWN;
     }
 
     private static boolean isSameFile(Path log, Path existing) {
