@@ -52,7 +52,7 @@ public final class CampaignOutput implements ResultListener {
     private int done;
     private int planned;
 
-    /** Creates a listener that reports the exit code after each result, for the run of an interrupt. */
+    /** Creates a listener. After each result, {@code exitCodeSoFar} receives the exit code for an interrupt. */
     CampaignOutput(Console console, TimeBudget budget, IntConsumer exitCodeSoFar) {
         this.console = console;
         this.budget = budget;

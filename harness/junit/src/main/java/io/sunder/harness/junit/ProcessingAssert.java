@@ -116,7 +116,8 @@ public final class ProcessingAssert {
     }
 
     /**
-     * Reads the backlog and the offsets first, because the records that follow them are then complete.
+     * Reads the state of the topics. The offsets and the backlog are read before the records, so that the records
+     * include everything that those report as finished.
      *
      * @param first the offsets of the input when they were first read
      */

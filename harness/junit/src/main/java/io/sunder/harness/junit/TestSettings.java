@@ -113,7 +113,10 @@ final class TestSettings {
         }
     }
 
-    /** The default topic of a scenario may be one of the user's. It keeps its name only if faults may refer to it. */
+    /**
+     * Adds the topics of the test's own clients, and {@link #OWN_TOPIC} if the workload would have none. The scenario's
+     * default topic is kept only if a fault or an application may refer to it, because the test may use that name.
+     */
     private static Scenario withClientTopics(Scenario scenario, SunderTest annotation, boolean namesTopics) {
         List<String> ofClients = List.of(annotation.clientTopics());
         boolean keepsNames = namesTopics

@@ -17,7 +17,7 @@ import org.opentest4j.AssertionFailedError;
 /** Waits on the test's thread. An interruption becomes an unchecked exception, and the thread stays interrupted. */
 final class Waits {
 
-    /** Longer than Kafka's default session of a consumer, and than that of a follower in the ISR. */
+    /** Longer than Kafka's defaults for {@code session.timeout.ms} and {@code replica.lag.time.max.ms}. */
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the Produce requests that carried a duplicated record, and tells what became of each. */
+/** Finds the Produce requests that carried a duplicated record, and describes the outcome of each. */
 final class DuplicateWrites {
     private static final int MAX_ATTEMPTS = 6;
 

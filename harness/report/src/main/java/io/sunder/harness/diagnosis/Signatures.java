@@ -76,7 +76,7 @@ public final class Signatures {
         }
     }
 
-    /** The verdict has an example of every cause. */
+    /** Adds the fatal error of an example. The verdict has an example of every cause, so none is missed. */
     private void addFatalError(AnomalyExample example) {
         Optional<String> cause = Optional.ofNullable(run.history()
                         .cluster()
@@ -189,7 +189,7 @@ public final class Signatures {
                         violation.exit().flatMap(Exit::error)));
     }
 
-    /** The verdict has an example of every exit. */
+    /** Returns the exits that the examples cite. The verdict has an example of every exit, so none is missed. */
     private static List<Exit> exits(Findings found, HistoryIndex history, boolean onlyRequired) {
         return history.cluster().incarnations().exits().stream()
                 .filter(exit -> found.kind() == AnomalyKind.NODE_EXIT

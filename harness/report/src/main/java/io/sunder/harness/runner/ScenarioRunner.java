@@ -53,7 +53,7 @@ public final class ScenarioRunner {
         return this;
     }
 
-    /** Has the {@linkplain TerminalTimeline timeline} printed as soon as the history is checked. */
+    /** Makes the run print its {@linkplain TerminalTimeline timeline} as soon as the history is checked. */
     public ScenarioRunner showingTimeline() {
         showsTimeline = true;
         return this;

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * The key by which findings are grouped. One bug shows as several anomalies, in several topics and in many
- * circumstances, so the key is the most specific thing known about its origin. It accepts no finding.
+ * circumstances, so the key is the most specific thing known about its origin. A cause only groups findings, and
+ * never makes one known.
  *
  * @param name a short text, such as {@code premature-commit}, {@code KAFKA-15591} or
  *     {@code node-exit with IllegalStateException: Duplicate log directories for _ are found in both ...}

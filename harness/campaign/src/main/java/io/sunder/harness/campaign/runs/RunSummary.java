@@ -210,7 +210,7 @@ public record RunSummary(
         return item(expectation());
     }
 
-    /** Like {@link #item()}, whatever its scenario expects. */
+    /** Like {@link #item()}, with another expectation than that of its scenario. */
     public Item item(ExpectedVerdict expectation) {
         if (!hasVerdict()) {
             return new Item.HarnessError(key + " could not be run");
@@ -291,7 +291,10 @@ public record RunSummary(
                 .toList();
     }
 
-    /** Returns the {@link #message}, unless that may describe a violation that is known or expected. */
+    /**
+     * Returns one line on the result. It is the {@link #message}, with the result of any comparison with a reference.
+     * If the message may describe an accepted violation, the line names the tickets, gaps or new findings instead.
+     */
     public String headline() {
         String compared = findings.describeComparison();
         if (hasOnlyKnownFindings()) {

@@ -99,7 +99,10 @@ public record ShrinkTask(
         }
     }
 
-    /** Returns when the first finding was caused, and when it became evident. Neither may be all that it needs. */
+    /**
+     * Returns when the first finding was caused, and when it was detected. A run that ends at either time may still be
+     * too short to show it.
+     */
     List<Duration> anomalyTimes() {
         return run.verdict().breaches(anomaly).stream()
                 .flatMap(found -> found.extents().stream())

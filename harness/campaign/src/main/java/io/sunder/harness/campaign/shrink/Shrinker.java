@@ -277,8 +277,8 @@ public final class Shrinker {
     }
 
     /**
-     * Falls back to earlier scenarios until one is confirmed, or needs no confirmation, as the oldest {@code certain}
-     * do.
+     * Confirms the smallest scenario, and falls back to earlier ones until one is confirmed. The first {@code certain}
+     * scenarios that were accepted need no confirmation.
      */
     private void confirm(int certain) throws InterruptedException {
         boolean confirmed = false;

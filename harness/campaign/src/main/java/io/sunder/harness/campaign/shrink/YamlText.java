@@ -187,7 +187,10 @@ final class YamlText {
         return text.offsetByCodePoints(0, value.startCodePoint());
     }
 
-    /** The parser ends a block only where the next begins, after any comments and line breaks. */
+    /**
+     * Returns the index after the last character of a value. The parser's end of a block is later, because it includes
+     * the comments and line breaks that follow.
+     */
     private int end(YamlValue value) {
         List<Member> members = members(value);
         if (!members.isEmpty() && !isFlow(value)) {

@@ -25,8 +25,8 @@ import java.util.function.BiPredicate;
  *   <li>the other runs of the comparison.
  * </ol>
  *
- * <p>Thread-safe: the jobs offer it a turn between their own runs, and the first job takes all. See
- * {@code docs/extensions/hunt/reference.md}.
+ * <p>Thread-safe. Each thread of the runner offers it a turn between its runs, but only the first thread that does so
+ * performs triage. See {@code docs/extensions/hunt/reference.md}.
  */
 public final class Triage {
     /**
@@ -111,7 +111,7 @@ public final class Triage {
         takeSteps(false, spent.plus(time), time.dividedBy(2));
     }
 
-    /** Completes the journal, and the cache for the next job. No job may have a turn. */
+    /** Completes the journal, and the cache for the next campaign or hunt. Must not be called during a turn. */
     public void save() {
         comparison.ifPresent(ReferenceBuild.Session::save);
     }

@@ -10,7 +10,7 @@ public enum Urgency {
     FIRST(Triage.SHARE),
     /** Nothing hints at a regression. The smaller share saves time for later findings. */
     PENDING(0.15),
-    /** It is a recognized bug, whose rate is still being compared. A hunt meets a dozen of them. */
+    /** It is a recognized bug, whose rate is still being compared. A hunt finds about a dozen such bugs. */
     PRESUMED(0.05),
     /**
      * It is an outage, and the reference has had a longer one in another scenario. A third of a hunt's episodes have

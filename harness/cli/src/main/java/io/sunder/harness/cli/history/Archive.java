@@ -112,7 +112,10 @@ final class Archive {
         }
     }
 
-    /** Tells the block of zeros that ends an archive from the end of the input, which the library treats alike. */
+    /**
+     * Records whether the block of zeros that ends an archive was read. The library treats the end of a truncated input
+     * like that block.
+     */
     private static final class Tar extends TarArchiveInputStream {
         private boolean ended;
 

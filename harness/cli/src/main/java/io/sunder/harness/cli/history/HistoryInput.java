@@ -31,7 +31,7 @@ record HistoryInput(Path origin, Optional<String> arguments, Supplier<HistorySou
         HistorySource history = inFile();
         Path named = arguments.isPresent() ? origin.toAbsolutePath().normalize() : Path.of("history");
         Path beside = temporary ? named : history.file().orElseThrow();
-        // The report of a run stays that of its own verdict.
+        // A report with other requirements gets another name, so that it does not replace the run's own report.
         Path usual = history.requirements().equals(Requirements.DEFAULT)
                 ? ReportFile.of(beside)
                 : Path.of(beside + ".require.html");

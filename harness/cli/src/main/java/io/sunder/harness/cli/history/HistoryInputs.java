@@ -77,7 +77,8 @@ final class HistoryInputs {
             if (file.kind() == FileKind.CSV) {
                 inputs.add(imported(List.of(file.input()), new ValueListOptions()));
             } else if (merges && file.kind() != FileKind.HISTORY) {
-                logs.add(file.input()); // the others must not be judged without a log that may be damaged
+                // A file of unknown kind may be a damaged log, so the other logs must not be checked without it.
+                logs.add(file.input());
             } else {
                 inputs.add(file.input().requiring(requirements.requirements()));
             }

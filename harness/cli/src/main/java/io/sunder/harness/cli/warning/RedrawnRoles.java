@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the roles that several faults use, and for which each of them draws its own node. The role {@code any} says so
- * itself, and is not reported.
+ * Finds the roles that several faults use, and for which each of them draws its own node. The role {@code any} is not
+ * reported, because it is obviously random.
  */
 final class RedrawnRoles {
     private RedrawnRoles() {}

@@ -28,7 +28,10 @@ public final class ScenarioWarnings {
                 .toList();
     }
 
-    /** Such a cluster works: it may be a control, or have topics that another program creates. */
+    /**
+     * Warns if remote storage is enabled but no topic uses it. That is not an error, because the scenario may serve as
+     * a control, or another program may create the topics.
+     */
     private static Optional<String> unusedRemoteStorage(Scenario scenario) {
         return RemoteStore.isEnabled(scenario.cluster().properties())
                         && scenario.topics().stream().noneMatch(topic -> topic.isTiered() || topic.existing())
