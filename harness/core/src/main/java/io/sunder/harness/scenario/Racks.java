@@ -11,7 +11,9 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 
 /** Converts racks to node properties: {@code racks: [a, b, c]} puts broker 1 in rack a, and so on. */
 public final class Racks {
-    private static final String RACK = "broker.rack";
+    /** The node property that names the rack of a broker. */
+    public static final String RACK = "broker.rack";
+
     private static final String SELECTOR = "replica.selector.class";
 
     private Racks() {}

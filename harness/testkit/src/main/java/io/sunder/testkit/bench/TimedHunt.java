@@ -38,6 +38,8 @@ final class TimedHunt {
     /** The name of the row without a defect. Every new violation is a hit there. */
     static final String NONE = "none";
 
+    private static final String OUTCOME_FILE = "outcome.json";
+
     /**
      * The content of {@code outcome.json}.
      *
@@ -96,7 +98,7 @@ final class TimedHunt {
 
     /** Returns the outcome that was saved in a hunt's directory. */
     static Optional<Outcome> saved(Path directory) {
-        return JsonFile.read(directory.resolve("outcome.json"), Outcome.class);
+        return JsonFile.read(directory.resolve(OUTCOME_FILE), Outcome.class);
     }
 
     /** Runs the hunt from its start, and saves its outcome unless it is stopped. */
@@ -110,7 +112,7 @@ final class TimedHunt {
         }
         Outcome outcome = hit.orElse(new Outcome(List.of(), spent, episodes.get(), effective.get(), untraced.get()));
         if (!runs.isStopped()) {
-            JsonFile.write(settings.directory().resolve("outcome.json"), outcome);
+            JsonFile.write(settings.directory().resolve(OUTCOME_FILE), outcome);
         }
         return outcome;
     }

@@ -196,7 +196,7 @@ public final class AssessmentReport {
             lines.add("* the settings permit a loss, which this run did not show");
         }
         namesByText.forEach((text, names) -> lines.add(String.join(", ", names) + ": " + text));
-        if (configuration.scenario().cluster().controllers() < 3) {
+        if (configuration.scenario().cluster().controllers() < Settings.SOUND_COUNT) {
             lines.add("the loss of a controller's disk was not tested, and no quorum would be left");
         }
         return lines;

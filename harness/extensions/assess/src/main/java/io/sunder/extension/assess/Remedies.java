@@ -115,7 +115,7 @@ final class Remedies {
                         zoneFails
                                 && zones.withBrokers() < SOUND_COUNT
                                 && !zones.brokersIn(run.trial().zone().get()).isEmpty(),
-                        placement("brokers in a third zone", Settings.RACK, Changes::spreadBrokers)),
+                        placement("brokers in a third zone", Racks.RACK, Changes::spreadBrokers)),
                 when(writes && controllers < SOUND_COUNT, threeControllers()),
                 when(settings.lowest(OFFSETS_REPLICAS) < SOUND_COUNT, threeOffsetReplicas()));
     }

@@ -14,7 +14,6 @@ record Settings(Scenario scenario) {
 
     static final String MIN_ISR = "min.insync.replicas";
     static final String UNCLEAN = "unclean.leader.election.enable";
-    static final String RACK = "broker.rack";
     static final String OFFSETS_REPLICAS = "offsets.topic.replication.factor";
     static final String TRANSACTION_REPLICAS = "transaction.state.log.replication.factor";
     static final String TRANSACTION_MIN_ISR = "transaction.state.log.min.isr";

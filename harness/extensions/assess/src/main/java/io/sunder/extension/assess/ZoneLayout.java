@@ -4,6 +4,7 @@ import static io.sunder.extension.assess.Settings.SOUND_COUNT;
 
 import io.sunder.extension.assess.input.Configuration;
 import io.sunder.harness.broker.Node;
+import io.sunder.harness.scenario.Racks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -97,7 +98,7 @@ record ZoneLayout(Configuration configuration) {
     /** Returns a copy in which each broker has its zone as its {@code broker.rack}. */
     Configuration withRacks() {
         Map<String, String> racks = new HashMap<>();
-        names().forEach(zone -> brokersIn(zone).forEach(id -> racks.put(Settings.RACK + "@" + id, zone)));
+        names().forEach(zone -> brokersIn(zone).forEach(id -> racks.put(Racks.RACK + "@" + id, zone)));
         return configuration.with(configuration.scenario().withProperties(racks));
     }
 }

@@ -151,7 +151,7 @@ public final class ConfigurationFiles {
         List<Node> nodes = new ArrayList<>();
         Racks.of(scenario)
                 .forEach(rack -> nodes.add(new Node(
-                        true, false, false, Zones.UNKNOWN, Map.of(Zones.RACK, new DeclaredSetting(rack, "")))));
+                        true, false, false, Zones.UNKNOWN, Map.of(Racks.RACK, new DeclaredSetting(rack, "")))));
         if (!Topology.isCombined(scenario.cluster().properties())) {
             nodes.addAll(Collections.nCopies(
                     scenario.cluster().controllers(), new Node(false, true, false, Zones.UNKNOWN, Map.of())));

@@ -1,6 +1,7 @@
 package io.sunder.extension.assess.input;
 
 import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.scenario.Racks;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -49,7 +50,7 @@ final class DeclaredCluster {
 
         Node withoutRack() {
             Map<String, DeclaredSetting> others = new LinkedHashMap<>(settings);
-            others.remove(Zones.RACK);
+            others.remove(Racks.RACK);
             return new Node(broker, controller, ephemeral, zones, others);
         }
 

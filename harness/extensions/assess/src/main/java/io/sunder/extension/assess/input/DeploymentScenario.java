@@ -1,5 +1,7 @@
 package io.sunder.extension.assess.input;
 
+import static io.sunder.harness.broker.Node.FIRST_CONTROLLER;
+
 import io.sunder.extension.assess.input.Configuration.Property;
 import io.sunder.extension.assess.input.DeclaredCluster.Node;
 import io.sunder.extension.assess.input.DeclaredCluster.Topic;
@@ -8,6 +10,7 @@ import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.broker.KafkaValues;
 import io.sunder.harness.broker.QuorumSettings;
 import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -41,7 +44,6 @@ final class DeploymentScenario {
 
     private static final int MAX_BROKERS = 6;
     private static final int MAX_CONTROLLERS = 5;
-    private static final int FIRST_CONTROLLER = 101;
     private static final int SENDS_PER_SECOND_AND_TOPIC = 50;
 
     /** Topics that agree in these settings and in their replication factor survive the same failures. */
@@ -404,7 +406,7 @@ final class DeploymentScenario {
         nodes.forEach((id, node) -> {
             Map<String, String> values = values(node);
             if (id < FIRST_CONTROLLER && node.zones().setsRack()) {
-                values.put(Zones.RACK, node.zone());
+                values.put(Racks.RACK, node.zone());
             }
             values.put("offsets.topic.num.partitions", "1");
             values.put("transaction.state.log.num.partitions", "1");

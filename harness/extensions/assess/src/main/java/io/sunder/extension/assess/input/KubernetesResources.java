@@ -3,6 +3,7 @@ package io.sunder.extension.assess.input;
 import io.sunder.extension.assess.input.DeclaredCluster.Node;
 import io.sunder.extension.assess.input.KafkaImage.Vendor;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.harness.scenario.Racks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -111,7 +112,7 @@ final class KubernetesResources {
 
     /** Replicas share their settings, so a rack that differs between them comes from a variable or a script. */
     private Node withZones(Node node, YamlValue pod, Container container) {
-        boolean looksUpRack = node.find(Zones.RACK)
+        boolean looksUpRack = node.find(Racks.RACK)
                 .map(DeclaredSetting::isUnresolved)
                 .orElseGet(() -> new Commands(container, deployment).mention("(?i)broker[._]rack"));
         Zones zones = Zones.ofPod(Optional.of(pod), looksUpRack ? Optional.of("zone") : Optional.empty());

@@ -3,6 +3,7 @@ package io.sunder.extension.assess.input;
 import io.sunder.extension.assess.input.DeclaredCluster.Node;
 import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.TopicSpec;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -126,7 +127,7 @@ final class PropertiesFiles {
 
     /** The rack in the file of one node says that the others have racks too, but not which. */
     private static Node copyOf(Node model, boolean broker, boolean controller) {
-        Zones zones = model.find(Zones.RACK).isPresent() ? Zones.ANY_RACK : model.zones();
+        Zones zones = model.find(Racks.RACK).isPresent() ? Zones.ANY_RACK : model.zones();
         return new Node(broker, controller, false, zones, model.settings()).withoutRack();
     }
 }

@@ -120,7 +120,9 @@ record SettingName(String prefix, String spelling, String setting) {
         }
         boolean distinctive = setting.equals(Risk.ACKS.setting)
                 || (aboutKafka && spelling.equals(setting) && !setting.equals(Risk.RETRIES.setting));
-        return (risk.isPresent() || setting.equals("transactional.id") || setting.equals(STREAMS_GUARANTEE))
+        return (risk.isPresent()
+                        || setting.equals(DeclaredClient.TRANSACTIONAL_ID)
+                        || setting.equals(STREAMS_GUARANTEE))
                 && (distinctive || OF_CLIENT.matcher(prefix).matches());
     }
 }

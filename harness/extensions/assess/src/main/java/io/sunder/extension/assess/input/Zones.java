@@ -2,6 +2,7 @@ package io.sunder.extension.assess.input;
 
 import io.sunder.extension.assess.input.DeclaredCluster.Node;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.harness.scenario.Racks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,7 +23,6 @@ import java.util.stream.Stream;
  */
 record Zones(List<String> named, boolean spread, boolean setsRack) {
 
-    static final String RACK = "broker.rack";
     static final Zones UNKNOWN = new Zones(List.of(), false, false);
     static final Zones ANY_RACK = new Zones(List.of(), true, true);
 
@@ -102,12 +102,12 @@ record Zones(List<String> named, boolean spread, boolean setsRack) {
     /** The value of a variable is never saved, so all racks are renamed if one comes from a variable. */
     private static List<Node> withRacksAsZones(List<Node> nodes) {
         boolean rename =
-                nodes.stream().flatMap(node -> node.find(RACK).stream()).anyMatch(DeclaredSetting::isFromVariable);
+                nodes.stream().flatMap(node -> node.find(Racks.RACK).stream()).anyMatch(DeclaredSetting::isFromVariable);
         Map<String, String> names = new LinkedHashMap<>();
         return nodes.stream()
                 .sorted(Comparator.comparing(node -> !node.broker()))
-                .map(node -> node.find(RACK)
-                        .map(rack -> rack.resolved(RACK).value())
+                .map(node -> node.find(Racks.RACK)
+                        .map(rack -> rack.resolved(Racks.RACK).value())
                         .filter(rack -> !rack.isEmpty())
                         .map(rack -> rename ? names.computeIfAbsent(rack, _ -> "zone-" + (names.size() + 1)) : rack)
                         .map(rack -> node.with(new Zones(List.of(rack), false, true)))

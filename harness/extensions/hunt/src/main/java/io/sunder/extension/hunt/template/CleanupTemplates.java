@@ -9,6 +9,8 @@ import static io.sunder.extension.hunt.template.EpisodeProperty.SHARES;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SHORT_BROKER_TIMEOUT;
 import static io.sunder.extension.hunt.template.FaultTemplate.background;
 import static io.sunder.extension.hunt.template.FaultTemplate.hunt;
+import static io.sunder.extension.hunt.template.FaultTemplates.OFFSETS;
+import static io.sunder.extension.hunt.template.FaultTemplates.TXN_STATE;
 
 import io.sunder.extension.kafka.admin.CleanFault;
 import io.sunder.harness.fault.Fault;
@@ -33,14 +35,14 @@ final class CleanupTemplates {
 
     static final List<FaultTemplate> ALL = List.of(
             background("clean-topic", 100, CLEANED_TOPIC, d -> clean(d, d.topic(), Optional.empty()))
-                    .excluding("A recreated topic would lose the settings of the fault.", RECREATED_TOPIC),
-            background("clean-offsets", 70, FREQUENT_CLEANUP, d -> clean(d, "__consumer_offsets", Optional.empty()))
+                    .excluding(FaultTemplates.LOST_SETTINGS, RECREATED_TOPIC),
+            background("clean-offsets", 70, FREQUENT_CLEANUP, d -> clean(d, OFFSETS, Optional.empty()))
                     .excluding("These clients have no group.", PLAIN),
             background(
                             "clean-txn-state",
                             60,
                             FREQUENT_CLEANUP,
-                            d -> clean(d, "__transaction_state", Optional.of(Duration.ofMillis(100))))
+                            d -> clean(d, TXN_STATE, Optional.of(Duration.ofMillis(100))))
                     .excluding(NO_TRANSACTIONS, PLAIN, GROUPS, SHARES),
             // The coordinator times out and resends a marker, which then overtakes the first one.
             background("late-markers", 70, SHORT_BROKER_TIMEOUT, d -> lateMarkers())

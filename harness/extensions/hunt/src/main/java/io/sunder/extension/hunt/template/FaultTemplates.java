@@ -70,11 +70,12 @@ public final class FaultTemplates {
     private static final Links FETCH_LINKS = new LinkFault.OfGroup(LinkGroup.FETCH, Optional.empty());
     static final Links CLIENT_LINKS = new LinkFault.OfGroup(LinkGroup.CLIENT, Optional.empty());
     static final String OFFSETS = "__consumer_offsets";
-    private static final String TXN_STATE = "__transaction_state";
+    static final String TXN_STATE = "__transaction_state";
 
     static final String MOVING_REPLICAS =
             "Elections would make every delayed AlterPartition request of `moving-replicas` stale.";
     static final String VOTER_DISK = "It can erase a disk, and a voter must keep its metadata log.";
+    static final String LOST_SETTINGS = "A recreated topic would lose the settings of the fault.";
     private static final String TOO_DISRUPTIVE =
             "Groups and transactions would make no progress; they have a milder template.";
     private static final String MILDER = "It is the milder form of a template that these episodes have.";

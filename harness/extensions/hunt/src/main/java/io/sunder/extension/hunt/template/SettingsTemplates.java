@@ -32,7 +32,7 @@ final class SettingsTemplates {
                             60,
                             CHANGING_SETTINGS,
                             d -> atAnyTime(d, ConfigFault.ofTopic(d.topic(), changes(d, Owner.TOPIC))))
-                    .excluding("A recreated topic would lose the settings of the fault.", RECREATED_TOPIC));
+                    .excluding(FaultTemplates.LOST_SETTINGS, RECREATED_TOPIC));
 
     /** On real nodes, moving a clock needs a library that may not be installed. */
     static final List<FaultTemplate> SIMULATED = List.of(last(
