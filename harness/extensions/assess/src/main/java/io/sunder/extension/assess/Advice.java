@@ -23,9 +23,7 @@ record Advice(Harm harm, FailureRun before, List<Remedy> remedies, FailureRun af
                 .toList();
         List<Advice> all = new ArrayList<>();
         for (FailureRun row : curable) {
-            Harm.worstIn(row)
-                    .filter(Harm.SEVERE::contains)
-                    .ifPresent(harm -> all.add(new Advice(harm, row, List.of(), row)));
+            Harm.severeIn(row).ifPresent(harm -> all.add(new Advice(harm, row, List.of(), row)));
         }
         for (Harm harm : List.of(Harm.FAILED_SENDS, Harm.DISORDER)) {
             curable.stream()

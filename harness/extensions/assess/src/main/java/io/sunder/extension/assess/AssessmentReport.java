@@ -173,20 +173,9 @@ public final class AssessmentReport {
     List<String> footnotes() {
         Map<String, List<String>> namesByText = new LinkedHashMap<>();
         for (FailureRun row : rows) {
-            Stream.of(
-                            row.problem().filter(any -> row.result().status() != Status.VALID).stream(),
-                            Stream.of("not required to survive; --must-survive requires it")
-                                    .filter(any -> !isRequired(row)
-                                            && Harm.worstIn(row)
-                                                    .filter(Harm.SEVERE::contains)
-                                                    .isPresent()),
-                            Stream.of("a lasting outage").filter(any -> row.hasLastingOutage()),
-                            Stream.of(FSYNC).filter(any -> row.failure().has(Effect.POWER_LOSS) && Harm.LOSS.isIn(row)),
-                            row.scenario().remarks().stream())
-                    .flatMap(Function.identity())
-                    .forEach(text -> namesByText
-                            .computeIfAbsent(text, _ -> new ArrayList<>())
-                            .add(row.name()));
+            for (String text : footnotesOf(row)) {
+                namesByText.computeIfAbsent(text, _ -> new ArrayList<>()).add(row.name());
+            }
         }
         notApplicable.forEach((name, reason) -> namesByText
                 .computeIfAbsent("not applicable, since " + reason, _ -> new ArrayList<>())
@@ -200,6 +189,24 @@ public final class AssessmentReport {
             lines.add("the loss of a controller's disk was not tested, and no quorum would be left");
         }
         return lines;
+    }
+
+    private List<String> footnotesOf(FailureRun row) {
+        List<String> texts = new ArrayList<>();
+        if (row.result().status() != Status.VALID) {
+            row.problem().ifPresent(texts::add);
+        }
+        if (!isRequired(row) && Harm.severeIn(row).isPresent()) {
+            texts.add("not required to survive; --must-survive requires it");
+        }
+        if (row.hasLastingOutage()) {
+            texts.add("a lasting outage");
+        }
+        if (row.failure().has(Effect.POWER_LOSS) && Harm.LOSS.isIn(row)) {
+            texts.add(FSYNC);
+        }
+        texts.addAll(row.scenario().remarks());
+        return texts;
     }
 
     /** Returns the settings that Kafka did not apply as they were written. */

@@ -51,7 +51,7 @@ record FailureRun(FailureScenario scenario, Path file, RunSummary result, Option
      * harm}, and must not be able to lose records.
      */
     List<Item> items(boolean required) {
-        Optional<Harm> severe = Harm.worstIn(this).filter(Harm.SEVERE::contains);
+        Optional<Harm> severe = Harm.severeIn(this);
         if (damage.isEmpty()) {
             return List.of(result.hasVerdict() ? new Item.Untested(name() + " was not run") : result.item());
         } else if (!required) {

@@ -31,6 +31,11 @@ enum Harm {
         return Arrays.stream(values()).filter(harm -> harm.isIn(run)).findFirst();
     }
 
+    /** Returns the worst harm of a run, if that is {@linkplain #SEVERE severe}. */
+    static Optional<Harm> severeIn(FailureRun run) {
+        return worstIn(run).filter(SEVERE::contains);
+    }
+
     boolean isIn(FailureRun run) {
         return amountIn(run) > 0;
     }
