@@ -40,9 +40,9 @@ final class Changes {
     }
 
     static Configuration threeReplicas(Configuration all) {
-        Scenario larger = threeBrokers(all).scenario();
-        return threeBrokers(all)
-                .with(larger.withTopics(List.of(larger.topics().get(0).withReplicationFactor(SOUND_COUNT))));
+        Configuration larger = threeBrokers(all);
+        TopicSpec topic = larger.scenario().topics().get(0).withReplicationFactor(SOUND_COUNT);
+        return larger.with(larger.scenario().withTopics(List.of(topic)));
     }
 
     /** Adds brokers with the settings of the first. If the nodes are in zones, the brokers are then in three. */

@@ -106,7 +106,7 @@ final class DeploymentScenario {
                         .with(Workload.PRODUCER, producer.values())
                         .with(Workload.CONSUMER, consumer.values()));
         notes.scaled("one partition and " + SENDS_PER_SECOND_AND_TOPIC
-                + " sends per second for each topic; one producer," + " one consumer, and one partition of offsets");
+                + " sends per second for each topic; one producer, one consumer, and one partition of offsets");
         return new Configuration(scenario, zonesOf(nodes), facts, origins, notes.list());
     }
 

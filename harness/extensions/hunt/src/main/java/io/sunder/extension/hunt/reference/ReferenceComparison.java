@@ -231,9 +231,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 ask(result, false);
             }
         }
-        if (questions.stream().findAny().isPresent()) {
-            publish(questions.answer());
-        }
+        publish(questions.answer());
     }
 
     /** Adds a question for each finding of a result that has a first answer. */

@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -108,11 +107,7 @@ final class SimulatedPrograms implements RunningProgram.Host {
     }
 
     /** Returns the scheduler of the programs that are started with a name. */
-    Optional<SimulatedScheduler> scheduler(String name) {
-        return Optional.of(schedulerOf(name));
-    }
-
-    private ThreadScheduler schedulerOf(String name) {
+    ThreadScheduler schedulerOf(String name) {
         return schedulers.computeIfAbsent(name, any -> new ThreadScheduler());
     }
 

@@ -5,7 +5,6 @@ import io.sunder.harness.error.ClusterException;
 import io.sunder.simulator.kernel.Preemption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -13,10 +12,10 @@ import java.util.random.RandomGenerator;
 public interface SimulatedScheduler {
     /** Returns the scheduler of an instance, or throws {@link ClusterException} if it is not simulated. */
     static SimulatedScheduler of(Instance instance) {
-        Optional<SimulatedScheduler> scheduler = instance.host() instanceof SimulatedPrograms programs
-                ? programs.scheduler(instance.name())
-                : Optional.empty();
-        return scheduler.orElseThrow(() -> new ClusterException(instance.name() + " is not simulated"));
+        if (instance.host() instanceof SimulatedPrograms programs) {
+            return programs.schedulerOf(instance.name());
+        }
+        throw new ClusterException(instance.name() + " is not simulated");
     }
 
     /** A change of the scheduling of threads, which lasts until {@link #end}. */
