@@ -150,7 +150,7 @@ public final class Assessment {
                 }
             }
             if (next.isEmpty()) {
-                break; // each round uses up a remedy
+                break; // always reached, because no remedy is tried twice for one harm
             }
             console.print("trying advice for "
                     + scenarios.stream()

@@ -73,7 +73,7 @@ public final class AssessmentReport {
                 .map(note -> StringUtils.substringBefore(note.text(), ";"))
                 .toList();
         untested.forEach(what -> items.add(new Item.Untested("not assessed: " + what)));
-        // A loss comes before an outage, also if a later failure has it.
+        // Sorts the rows by their worst harm, so that the first line names a loss rather than an earlier outage.
         rows.stream()
                 .sorted(Comparator.comparing(row -> Harm.worstIn(row).orElse(Harm.DISORDER)))
                 .forEach(row -> items.addAll(row.items(isRequired(row))));

@@ -29,7 +29,7 @@ final class AssessmentTable {
     private static String line(String name, List<Column> columns, Function<Column, String> cells) {
         StringBuilder line = new StringBuilder("  " + name);
         for (Column column : columns) {
-            // The mark of a number stands behind its column.
+            // A cell without a trailing * or ? gets a space instead, so that the digits stay aligned.
             String cell = cells.apply(column);
             int width = Math.max(MIN_COLUMN_WIDTH, column.heading.length()) + 2;
             line.append(leftPad(cell.matches(".+[*?]") ? cell : cell + " ", width));

@@ -19,7 +19,7 @@ enum Harm {
     /** A failure with one of these was not survived. */
     static final List<Harm> SEVERE = List.of(LOSS, SKIP, OUTAGE);
 
-    /** Says that it is gone. */
+    /** The words with which the advice reports that this harm is gone. */
     final String cured;
 
     Harm(String cured) {

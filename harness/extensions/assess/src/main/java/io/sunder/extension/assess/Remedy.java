@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
  * A change of a configuration that may prevent a {@link Harm}. It becomes advice only once a run has shown that it
  * works.
  *
- * @param text follows the word "with"
+ * @param text describes the change, in a form that can follow the word "with"
  * @param setting the name under which the user's files have the present value; empty if there is none
  * @param steps what makes the change on a running cluster, if editing the files and restarting would not
  */

@@ -39,7 +39,7 @@ record Timeouts(Duration failover, Duration replicaLag, Duration request) {
         return Duration.ofMillis(Math.max(0, excess));
     }
 
-    /** Returns the time to add to a fault. An optional one only prepares another. */
+    /** Returns the time to add to a fault. An optional fault gets none, because it only prepares another fault. */
     Duration extension(FaultSpec spec) {
         if (spec.optional()) {
             return Duration.ZERO;

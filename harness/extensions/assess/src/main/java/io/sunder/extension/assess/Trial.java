@@ -60,7 +60,7 @@ record Trial(Failure failure, Configuration configuration, boolean namesTopic, O
         return failure.name() + (aims.isEmpty() ? "" : " (" + aims + ")");
     }
 
-    /** Returns whether it is tried unless the user asks for it: a failure that aims at a weakness needs that one. */
+    /** Returns whether it is tried by default. A failure that aims at a weakness is tried only if that exists. */
     boolean isCalledFor() {
         return failure.aim().map(weakness -> weakness.isIn(configuration)).orElse(true);
     }

@@ -44,7 +44,10 @@ enum Weakness {
         };
     }
 
-    /** A log that cannot reach its minimum ISR, or cannot be created, has no users. */
+    /**
+     * Returns whether the transaction log has few replicas, but can be used. Nobody uses a log that cannot be created,
+     * or that cannot reach its minimum ISR.
+     */
     private static boolean hasSmallTransactionLog(Settings settings) {
         long replicas = settings.lowest(Settings.TRANSACTION_REPLICAS);
         return replicas < SOUND_COUNT

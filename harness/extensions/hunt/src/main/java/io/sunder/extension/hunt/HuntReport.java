@@ -97,7 +97,10 @@ final class HuntReport {
                 + (redrawn == 0 ? "" : "; " + redrawn + " drawn again to avoid repeated findings");
     }
 
-    /** A cluster that did not start or recover has no violation, so its episode would merely count as not judged. */
+    /**
+     * Returns a shortfall for each cause by which a cluster did not start or recover. Such an episode has no violation,
+     * so it would otherwise merely count as not judged.
+     */
     private static List<String> stalls(List<RunSummary> episodes) {
         Map<FindingCause, String> first = new LinkedHashMap<>();
         episodes.forEach(result -> FindingCause.ofCluster(result)

@@ -57,7 +57,7 @@ public record HuntSettings(
         Optional<Scenario> base,
         Optional<Reference> reference) {
 
-    /** What a hunt without a scenario applies its options to. */
+    /** The scenario to which the options are applied if the user names none. */
     static final String BLANK_SCENARIO = "name: " + Hunt.NAME;
 
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);

@@ -36,7 +36,7 @@ final class Commands {
         return COMMENT.matcher(text).replaceAll("");
     }
 
-    /** Returns whether the command or a script has some text outside its comments. */
+    /** Returns whether a regular expression occurs in the command or in a script, outside the comments. */
     boolean mention(String regex) {
         return Stream.concat(
                         Stream.of(container.command().value()),

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param command the entry point and its arguments, as one text
  * @param files the mounted files that may hold settings or commands
  * @param unread the names of the files and other sources of settings that could not be read
- * @param ephemeral by the path of each mount, and by {@code /} for the rest, whether a restart empties it
+ * @param ephemeral for the path of each mount, whether a restart empties it; {@code /} stands for all other paths
  */
 record Container(
         String name,

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Reads one {@link Container}: a node of Kafka, or else an application with its clients and topics. */
 final class ContainerReader {
 
-    /** What a node mounts beside its settings. */
+    /** The names of a node's mounted files that hold no broker settings, such as those for logging or TLS. */
     private static final Pattern NO_SETTINGS = Pattern.compile("(?i)(?!(server|broker|controller).*\\.properties)"
             + ".*(log4j|logging|jmx|metrics|jaas|sasl|ssl|tls|cert|client|admin|\\.(conf|ya?ml|json)$).*");
 

@@ -125,7 +125,7 @@ final class PropertiesFiles {
         return node.find(name).map(setting -> setting.count(name)).orElse(ifAbsent);
     }
 
-    /** The rack in the file of one node says that the others have racks too, but not which. */
+    /** Returns a node with another's settings. If that one has a rack, the copy has one too, but it is unknown. */
     private static Node copyOf(Node model, boolean broker, boolean controller) {
         Zones zones = model.find(Racks.RACK).isPresent() ? Zones.ANY_RACK : model.zones();
         return new Node(broker, controller, false, zones, model.settings()).withoutRack();

@@ -188,9 +188,9 @@ final class Evidence {
         ComparedScenario scenario = question.scenario;
         RateComparison own = rates.get(0).own;
         boolean onlyHitMissing = !isShownByReference() && own.isSimilar();
-        // If the build always shows the finding and the reference never does, the reference may get more runs. A run
-        // that
-        // stalls takes as long as several that do not, and four hits with nine misses prove as much as six of each.
+        // If the build always shows the finding and the reference never does, the reference gets more runs if they are
+        // cheaper: a run that stalls takes as long as several that do not. Four hits on the build and nine misses on
+        // the reference prove as much as six of each.
         boolean clear = rates.stream()
                 .anyMatch(each -> each.own.build().hits() == each.own.build().runs()
                         && each.own.reference().hits() == 0);

@@ -24,7 +24,7 @@ final class OutageLead {
     /** An outage is a lead if it is this many times as long as the scenario's {@code unavailable-limit}. */
     private static final int MIN_RATIO = 5;
 
-    /** A lead is dropped after this many runs on the build without a long outage, and as many for each with one. */
+    /** A lead gets this many runs on the build, and this many more for each of them that has a long outage. */
     private static final int RUNS_PER_HIT = 3;
 
     /** The run that had the outage. */

@@ -30,7 +30,10 @@ final class Question {
     /** The duration of that run; 0 if its time counts for another job or result. */
     private final double seconds;
 
-    /** Whether it is a recognized bug that the reference's release has. It is then accepted until the runs object. */
+    /**
+     * Whether it is a recognized bug that the reference's release has. It is then accepted, unless the runs suggest a
+     * regression.
+     */
     final boolean presumedOld;
 
     /** Whether the run that found it is in the job's directory. */

@@ -141,7 +141,10 @@ final class Questions {
                 .toList();
     }
 
-    /** Findings without a sign of a regression take turns. */
+    /**
+     * Orders equally urgent runs, the lowest rank first. An urgent run is ranked by the work that a proof still needs.
+     * Any other is ranked by the runs that its scenario has had, so that those findings take turns.
+     */
     private double rank(Run run) {
         return run.urgency.compareTo(Urgency.FIRST) <= 0
                 ? evidence(run.question).remainingCost()
