@@ -182,7 +182,8 @@ public final class Hunt implements AutoCloseable {
         }
         directory.runs().removeAllBut(journal.latest());
         directory.runs().unlink();
-        if (!runs.isStopped()) {
+        // A merge passes only if every shard has ended, so a call that has tested too little must not count as ended.
+        if (shortfalls().isEmpty()) {
             shardFile.asEnded(journal.read().size()).write(settings.directory());
         }
         return journal.latest();

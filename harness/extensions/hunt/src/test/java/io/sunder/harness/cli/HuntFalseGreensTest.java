@@ -107,6 +107,7 @@ class HuntFalseGreensTest {
         hunted(1);
         pass("h", "hunt", 1);
         sunder(HUNT).expect(ExitCode.UNKNOWN, "0 of the 0 episodes of this call");
+        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "unfinished: 1/1");
     }
 
     @Test
