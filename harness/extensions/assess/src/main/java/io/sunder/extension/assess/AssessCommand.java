@@ -120,7 +120,12 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
         Runtimes.all().forEach(ClusterRuntime::expectFewRuns);
         Map<String, Failure> failures = new LinkedHashMap<>();
         Failure.bundled().forEach(failure -> failures.put(failure.name(), failure));
-        ownFailures.stream().map(Failure::read).forEach(failure -> failures.put(failure.name(), failure));
+        for (Failure own : ownFailures.stream().map(Failure::read).toList()) {
+            Failure replaced = failures.put(own.name(), own);
+            if (replaced != null && !replaced.standard()) {
+                throw new UsageException("two files of --failure have the name " + own.name());
+            }
+        }
         try (Console console = verbosity.open(json);
                 GracefulShutdown shutdown = new GracefulShutdown()) {
             RuntimeChoice choice = chooseRuntime(configuration, console);

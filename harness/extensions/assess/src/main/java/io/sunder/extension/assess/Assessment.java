@@ -83,7 +83,8 @@ public final class Assessment {
     /**
      * Runs the assessment, and writes its summaries.
      *
-     * @throws UsageException if a required failure is unknown or does not apply, or if the directory is in use
+     * @throws UsageException if a failure that the user has named is unknown or does not apply, or if the directory is
+     *     in use
      */
     public AssessmentReport run() throws InterruptedException {
         List<FailureScenario> applicable = new ArrayList<>();
@@ -98,6 +99,9 @@ public final class Assessment {
                                 reason -> notApplicable.put(scenario.trial().name(), reason),
                                 () -> applicable.add(scenario)));
         options.required().forEach(name -> requireApplicable(name, applicable));
+        options.failures().stream()
+                .filter(failure -> !failure.standard())
+                .forEach(own -> requireApplicable(own.name(), applicable));
         DirectoryLock lock = DirectoryLock.acquire(options.directory());
         try (lock) {
             RunStore store = new RunStore(options.directory());
@@ -123,7 +127,7 @@ public final class Assessment {
                 .filter(failure -> failure.name().equals(name))
                 .flatMap(failure -> scenario(Trial.all(failure, configuration).get(0)).whyNotApplicable().stream())
                 .findFirst()
-                .map(reason -> "the required failure " + name + " does not apply: " + reason)
+                .map(reason -> "the failure " + name + " does not apply: " + reason)
                 .orElse("unknown failure '" + name + "'; " + Suggestion.orAll(name, known)));
     }
 
