@@ -52,8 +52,8 @@ public final class InvariantCheck {
             reportCoverage(run.trace(), summary, monitor, report);
         } catch (HistoryException e) {
             // The checksum also holds for a trace with entries that only another release can parse.
+            // What the earlier entries have proven is still reported.
             report.add(missing("the protocol trace cannot be read: " + e.getMessage()));
-            return;
         }
         Set<String> unavailable = run.partitions().findings().stream()
                 .filter(found -> found.kind() == AnomalyKind.UNAVAILABLE)

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.github.luben.zstd.ZstdInputStream;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.explain.FindingChoice;
@@ -24,12 +25,16 @@ import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -257,6 +262,32 @@ class InvariantCheckTest extends TracedRun {
                 directory.resolve(TraceFile.NAME), "{\"format\":\"sunder-trace/1\"}\n{\"type\":7}\n" + summary + "\n");
         Verdict verdict = HistoryCheck.check(file);
         assertTrue(verdict.unknownMessages().toString().contains("the protocol trace is damaged"), verdict::toJson);
+    }
+
+    @Test
+    void anEntryThatCannotBeParsedDoesNotHideAnEarlierViolation() throws IOException {
+        commitPrematurely();
+        Path history = write();
+        Path file = directory.resolve(TraceFile.NAME);
+        List<String> lines;
+        try (InputStream in = new ZstdInputStream(Files.newInputStream(file))) {
+            lines = new ArrayList<>(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList());
+        }
+        lines.add(lines.size() - 1, "{\"type\":7}");
+        // The run recorded this very trace, so it is not damaged.
+        CRC32C checksum = new CRC32C();
+        checksum.update(Files.readAllBytes(Files.write(file, lines)));
+        String completed = """
+                {"index":0,"time":1000000000000,"process":"nemesis","type":"info","f":"trace","value":{"id":"trace","phase":"note","targets":[],"checksum":"crc32c:%08x"}}
+                """;
+        Files.writeString(history, completed.formatted(checksum.getValue()), StandardOpenOption.APPEND);
+
+        Verdict verdict = HistoryCheck.check(history);
+
+        assertEquals(Verdict.Outcome.INVALID, verdict.outcome(), verdict::toJson);
+        assertTrue(verdict.unknownMessages().toString().contains("cannot be read"), verdict::toJson);
     }
 
     @Test
