@@ -47,8 +47,12 @@ public final class FatalErrors {
             long event = occurrences.get(0).getKey();
             ClientError error = occurrences.get(0).getValue();
             String client = ClientNames.ofClientId(error.client());
+            long clients = occurrences.stream()
+                    .map(one -> one.getValue().client())
+                    .distinct()
+                    .count();
             String text = client + " failed with " + error.cause()
-                    + (occurrences.size() == 1 ? "" : " (" + occurrences.size() + " clients in all)") + ": "
+                    + (clients == 1 ? "" : " (" + clients + " clients in all)") + ": "
                     + error.text();
             report.add(Anomaly.violation(AnomalyKind.FATAL_ERROR, client, text, event)
                     .aloneAt(history.times().time(event)));
