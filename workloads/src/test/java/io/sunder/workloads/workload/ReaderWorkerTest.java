@@ -227,6 +227,8 @@ class ReaderWorkerTest {
 
     private ReaderWorker<RecordedConsumer> worker(ReaderWorker.Reading<RecordedConsumer> reading) {
         return new ReaderWorker<>(
-                () -> new RecordedConsumer(ConsumerClient.of(consumers.remove(), Map.of()), recording, records), reading, clock);
+                () -> new RecordedConsumer(ConsumerClient.of(consumers.remove(), Map.of()), recording, records),
+                reading,
+                clock);
     }
 }

@@ -68,7 +68,7 @@ public final class TargetFile implements Target {
         file = TargetFileSyntax.FILE.entries(root);
         // A section is read even if it has errors, because other sections refer to its placeholders.
         controller = file.unchecked("controller")
-                        .flatMap(one -> errors.read(() -> TargetFileSyntax.CONTROLLER.entries(one)));
+                .flatMap(one -> errors.read(() -> TargetFileSyntax.CONTROLLER.entries(one)));
         file.unchecked("services")
                 .flatMap(all -> errors.read(() -> limited(all, MAX_SERVICES)))
                 .orElse(Map.of())

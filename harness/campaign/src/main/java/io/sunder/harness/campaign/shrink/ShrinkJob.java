@@ -62,8 +62,8 @@ final class ShrinkJob implements ShrinkListener {
     /** See {@link ShrinkTask#shrink}. */
     ShrinkReport run(List<SavedRun> real) throws InterruptedException {
         boolean simulated = task.run().runtime().replaysExactly();
-        Rerun rerun = candidate ->
-                runner.sample(task.run().plan(candidate, store).withFollowUp(FollowUp.NONE));
+        Rerun rerun =
+                candidate -> runner.sample(task.run().plan(candidate, store).withFollowUp(FollowUp.NONE));
         Shrinker shrinker = simulated
                 ? Shrinker.forSimulation(rerun, symptom, task.times(), task.jobs(), directory.path(), budget, this)
                 : new Shrinker(rerun, symptom, task.times(), directory.path(), budget, this);

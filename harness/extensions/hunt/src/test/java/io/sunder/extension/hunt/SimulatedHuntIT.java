@@ -85,8 +85,8 @@ class SimulatedHuntIT {
         assertThat(text).contains("# non-default settings in the scenario: ", "auto.create.topics.enable=false");
 
         ParallelRunner runner = new ParallelRunner(new OngoingRuns());
-        RunSummary again = runner.sample(episode.plan(shrunk, folder.resolve("again")))
-                .orElseThrow();
+        RunSummary again =
+                runner.sample(episode.plan(shrunk, folder.resolve("again"))).orElseThrow();
         assertThat(again.violations()).containsKey(AnomalyKind.LOST_WRITE.json());
     }
 

@@ -101,8 +101,9 @@ record Zones(List<String> named, boolean spread, boolean setsRack) {
 
     /** The value of a variable is never saved, so all racks are renamed if one comes from a variable. */
     private static List<Node> withRacksAsZones(List<Node> nodes) {
-        boolean rename =
-                nodes.stream().flatMap(node -> node.find(Racks.RACK).stream()).anyMatch(DeclaredSetting::isFromVariable);
+        boolean rename = nodes.stream()
+                .flatMap(node -> node.find(Racks.RACK).stream())
+                .anyMatch(DeclaredSetting::isFromVariable);
         Map<String, String> names = new LinkedHashMap<>();
         return nodes.stream()
                 .sorted(Comparator.comparing(node -> !node.broker()))
