@@ -2,8 +2,10 @@ package io.sunder.extension.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.cli.SavedVerdict;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
+import io.sunder.harness.cli.option.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +51,12 @@ class ApplicationWorkloadIT {
         Ended ended = SunderProcess.run(folder, Duration.ofMinutes(5), "run", "copy.yaml", "--trust");
 
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(exitCode);
-        assertThat(ended.output()).contains(message).doesNotContain("\tat ");
+        assertThat(ended.output()).doesNotContain("\tat ");
+        if (exitCode == ExitCode.INVALID) {
+            assertThat(SavedVerdict.latest(folder.resolve("store")).violations())
+                    .containsOnlyKeys(message);
+        } else {
+            assertThat(ended.output()).contains(message);
+        }
     }
 }
