@@ -17,4 +17,4 @@ faults:
 contract: {acks: all}
 expect:
   invalid: [lost-write, vanished-read, inconsistent-offsets, nonmonotonic-send, realtime-reorder, end-offset-regression,
-            stale-end-offset, incomplete-isr-member, ack-below-min-isr]
+            stale-end-offset, incomplete-isr-member, ack-below-min-isr, commit-below-min-isr]
