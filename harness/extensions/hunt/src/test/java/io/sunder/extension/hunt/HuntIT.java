@@ -36,16 +36,16 @@ class HuntIT {
                 .anyMatch(result -> result.result() == Result.FAILED)
                 .allMatch(result -> result.key().seed() % 3 == 2);
 
-        Ended again = hunt("0s");
-        assertEquals(ExitCode.INVALID, again.exitCode(), again.output());
-        assertThat(new ResultFile(folder.resolve("night")).latest()).hasSameSizeAs(episodes);
-
         Ended merged = SunderProcess.run(folder, Duration.ofMinutes(2), "merge", "night", "--folder=all");
         assertEquals(ExitCode.INVALID, merged.exitCode(), merged.output());
         assertThat(merged.output())
                 .contains("unfinished: 1/3, 3/3", " in all/runs/hunt/")
                 .containsPattern("[1-9]\\d+ of \\d+ branches");
         assertThat(folder.resolve("all/summary.html")).content().contains("Z/report.html");
+
+        Ended again = hunt("0s");
+        assertEquals(ExitCode.INVALID, again.exitCode(), again.output());
+        assertThat(new ResultFile(folder.resolve("night")).latest()).hasSameSizeAs(episodes);
     }
 
     private Ended hunt(String budget) throws IOException, InterruptedException {
