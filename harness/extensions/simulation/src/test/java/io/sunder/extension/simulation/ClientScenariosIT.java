@@ -22,6 +22,8 @@ import io.sunder.simulator.SimulatorJdk;
 import io.sunder.workloads.time.Clock;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the library's scenarios of groups and transactional ids on Apache Kafka, in simulation. */
 @Tag("features")
 class ClientScenariosIT {
+    private static final int MAX_SEEDS = 5;
 
     @TempDir
     private Path store;
@@ -53,12 +56,17 @@ class ClientScenariosIT {
     @ParameterizedTest
     @CsvSource({"last-epochs, FORGOTTEN_PRODUCER_ID", "groups-without-members, LOST_COMMIT"})
     void aReleaseWithTheCoordinatorBugIsInvalid(String name, AnomalyKind kind) throws InterruptedException {
-        Verdict verdict = simulate(scenario(name).withTarget("kafka:4.0.0")).verdict();
+        Scenario scenario = scenario(name).withTarget("kafka:4.0.0");
+        List<AnomalyKind> found = new ArrayList<>();
 
-        assertThat(verdict.violations())
-                .as(verdict::toJson)
-                .extracting(Findings::kind)
-                .contains(kind);
+        // Not every schedule shows the bug, and a new version of a library can change the schedule of a seed.
+        for (long seed = 1; seed <= MAX_SEEDS && !found.contains(kind); seed++) {
+            simulate(scenario.withSeed(seed)).verdict().violations().stream()
+                    .map(Findings::kind)
+                    .forEach(found::add);
+        }
+
+        assertThat(found).contains(kind);
     }
 
     private static Scenario scenario(String name) {
