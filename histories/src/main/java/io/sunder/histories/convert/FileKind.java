@@ -5,6 +5,7 @@ import io.sunder.histories.history.read.HistorySource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -39,15 +40,21 @@ public enum FileKind {
                 return TAR;
             } else if (OTHER_OUTPUT.matcher(start).lookingAt()) {
                 return UNKNOWN;
-            } else if (start.startsWith("{\"format\"") || start.startsWith("{\"index\"") || start.startsWith("{:")) {
+            } else if (isOfHistory(start)) {
                 return HISTORY; // without loading the import formats, which would slow down every check
             }
-            return ImportFormats.detect(ImportFormats.firstLines(fromStart.get()))
+            List<String> lines = ImportFormats.firstLines(fromStart.get());
+            // A history with a damaged start is still a history, so that its reader refuses it and nobody skips it.
+            return ImportFormats.detect(lines)
                     .map(format -> format instanceof ClientLog ? LOG : format instanceof CsvImport ? CSV : HISTORY)
-                    .orElse(UNKNOWN);
+                    .orElse(lines.stream().anyMatch(FileKind::isOfHistory) ? HISTORY : UNKNOWN);
         } catch (IOException | HistoryException e) {
             return UNKNOWN;
         }
+    }
+
+    private static boolean isOfHistory(String line) {
+        return line.startsWith("{\"format\"") || line.startsWith("{\"index\"") || line.startsWith("{:");
     }
 
     public boolean isArchive() {

@@ -159,6 +159,17 @@ class HistoryInputsTest {
     }
 
     @Test
+    void aHistoryDoesNotHideASecondOneOrADamagedOne() throws IOException {
+        write("ci/a/history.jsonl", VALID);
+        write("ci/a/history.edn", INVALID);
+        write("ci/damaged.jsonl", "garbage\n" + INVALID);
+        assertThat(outcomes("~ci")).containsExactly("valid", "invalid", "refused");
+
+        write("ci/a/sunder.log", "");
+        assertThat(outcomes("~ci")).containsExactly("valid", "refused");
+    }
+
+    @Test
     void concatenatedArchivesAreRefused() throws IOException {
         Path both = archive("a.tgz", Map.of("a/history.jsonl", VALID));
         byte[] second = Files.readAllBytes(archive("b.tgz", Map.of("b/history.jsonl", INVALID)));

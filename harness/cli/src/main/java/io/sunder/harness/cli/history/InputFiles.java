@@ -216,12 +216,18 @@ final class InputFiles {
                 .toList();
         return runs.stream()
                 .filter(run -> runs.stream().noneMatch(other -> run.path().startsWith(other.faultFree())))
-                .map(run -> HISTORIES.stream()
-                        .map(run.path()::resolve)
-                        .filter(Files::exists)
-                        .findFirst()
-                        .orElse(run.history()))
+                .flatMap(InputFiles::historiesOf)
                 .toList();
+    }
+
+    /** A run that has its log has one history, perhaps with copies. Elsewhere, each file may be another history. */
+    private static Stream<Path> historiesOf(RunDirectory run) {
+        List<Path> present = HISTORIES.stream()
+                .map(run.path()::resolve)
+                .filter(Files::exists)
+                .toList();
+        boolean hasLog = RUN_LOGS.stream().map(run.path()::resolve).anyMatch(Files::exists);
+        return present.isEmpty() ? Stream.of(run.history()) : present.stream().limit(hasLog ? 1 : present.size());
     }
 
     /** Returns the recognizable histories, logs and archives that are not a part of a run. */
