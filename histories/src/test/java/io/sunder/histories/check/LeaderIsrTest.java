@@ -48,19 +48,23 @@ class LeaderIsrTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            [1,2] | 1 | the deposed leader would need a fetch of the new one
-            [1,3] | 0 | the deposed leader and broker 3 may not know of the unclean election
+            [1,2] | [2]   | 1 | the deposed leader would need a fetch of the new one
+            [1,3] | [2,3] | 1 | broker 3 has followed the new leader meanwhile
+            [1,3] | [2]   | 0 | the deposed leader and broker 3 may not know of the unclean election
             """)
-    void aNewLeaderStopsOnlyAnIsrThatContainsIt(String oldIsr, long violations, String reason, @TempDir Path directory)
+    void aDeposedLeaderStopsOnceAMemberOfItsIsrHasLeftIt(
+            String oldIsr, String laterIsr, long violations, String reason, @TempDir Path directory)
             throws IOException {
         String history = """
                 {'format':'sunder-history/1','contract':{'min-insync-replicas':2,'unclean-leader-election':true}}
                 {'index':0,'process':'observer','type':'info','f':'cluster','value':{'a':{'leader':1,'epoch':0,'isr':%s}}}
                 {'index':1,'process':'observer','type':'info','f':'cluster','value':{'a':{'leader':2,'epoch':1,'isr':[2]}}}
-                {'index':2,'process':1,'type':'invoke','f':'send','value':[['send','a',10]]}
-                {'index':3,'process':1,'type':'ok','f':'send','value':[['send','a',[0,10]]]}
-                {'index':4,'process':'observer','type':'info','f':'cluster','value':{'a':{'leader':2,'epoch':1,'isr':[2]}}}
-                """.formatted(oldIsr).replace('\'', '"');
+                {'index':2,'process':'observer','type':'info','f':'cluster','value':{'a':{'leader':2,'epoch':1,'isr':%s}}}
+                {'index':3,'process':'observer','type':'info','f':'cluster','value':{'a':{'leader':2,'epoch':1,'isr':[2]}}}
+                {'index':4,'process':1,'type':'invoke','f':'send','value':[['send','a',10]]}
+                {'index':5,'process':1,'type':'ok','f':'send','value':[['send','a',[0,10]]]}
+                {'index':6,'process':'observer','type':'info','f':'cluster','value':{'a':{'leader':2,'epoch':1,'isr':[2]}}}
+                """.formatted(oldIsr, laterIsr).replace('\'', '"');
         Path file = Files.writeString(directory.resolve("history.jsonl"), history);
 
         assertEquals(violations, HistoryCheck.check(file).count(AnomalyKind.ACK_BELOW_MIN_ISR), reason);

@@ -166,7 +166,7 @@ public final class PartitionTimeline {
     /**
      * Returns every ISR that a leader can have used between two events, or empty if some may be unknown. A leader uses
      * only the states that the controller committed for its epoch, but it may do so until it has entered a later epoch
-     * or a member of that ISR has applied a later state as its leader. A leader from outside the ISR does not stop it.
+     * or a later leader has applied a state with a member of that ISR. An unclean election alone does not stop it.
      */
     public Optional<List<List<Integer>>> usedIsrs(long fromEvent, long toEvent) {
         return usedIsrs.computeIfAbsent(
@@ -185,7 +185,9 @@ public final class PartitionTimeline {
             Phase phase = phases.get(i);
             confirmed |= phase.confirmedEvent() > toEvent;
             if (phase.appliedEvent() < fromEvent) {
-                used.removeIf(isr -> isr.contains(phase.state().leader()));
+                ObservedState state = phase.state();
+                used.removeIf(isr ->
+                        isr.isEmpty() || isr.contains(state.leader()) || !Collections.disjoint(isr, state.isr()));
                 complete = true;
             } else if (phase.earliestEvent() <= toEvent && i > 0) {
                 complete &= !phase.afterMissedEpochs() && phase.gap().isEmpty();
