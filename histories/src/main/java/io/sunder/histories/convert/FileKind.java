@@ -54,7 +54,9 @@ public enum FileKind {
     }
 
     private static boolean isOfHistory(String line) {
-        return line.startsWith("{\"format\"") || line.startsWith("{\"index\"") || line.startsWith("{:");
+        boolean isHeader =
+                line.startsWith("{\"format\"") && !OTHER_OUTPUT.matcher(line).lookingAt();
+        return isHeader || line.startsWith("{\"index\"") || line.startsWith("{:");
     }
 
     public boolean isArchive() {

@@ -160,8 +160,11 @@ class HistoryInputsTest {
 
     @Test
     void aHistoryDoesNotHideASecondOneOrADamagedOne() throws IOException {
-        write("ci/a/history.jsonl", VALID);
+        write("ci/a/history.jsonl.zst", VALID);
         write("ci/a/history.edn", INVALID);
+        write("ci/console.log", "checking\n{\"format\":\"sunder-verdict/1\"}\n");
+        assertThat(outcomes("~ci/a")).containsExactly("valid", "invalid");
+
         write("ci/damaged.jsonl", "garbage\n" + INVALID);
         assertThat(outcomes("~ci")).containsExactly("valid", "invalid", "refused");
 

@@ -104,7 +104,9 @@ final class InputFiles {
         boolean collection = Files.isDirectory(argument)
                 && !Files.isSymbolicLink(argument.resolve("latest"))
                 && !latest.equals(RunDirectory.of(argument).history());
-        Path file = everyRun && collection ? argument : latest;
+        boolean several = Files.isDirectory(argument)
+                && historiesOf(RunDirectory.of(argument)).count() > 1;
+        Path file = (everyRun && collection) || several ? argument : latest;
         if (!file.equals(argument)) {
             boolean usual = store.directory.equals(new StoreOption().directory);
             String storeOption = usual ? "" : " --store " + NextCommands.word(store.directory);
@@ -192,11 +194,13 @@ final class InputFiles {
                 refuse(path, "is an archive; it is read only if it is an argument of its own");
                 continue;
             }
+            boolean isOnlyHistoryOfRun = runs.contains(file)
+                    && historiesOf(RunDirectory.of(file.resolveSibling(""))).count() == 1;
             add(
                     kinds.get(i),
                     HistorySource.of(file)
                             .named(path.toString(), String.valueOf(oneHistory ? file.getFileName() : path)),
-                    NextCommands.word(oneHistory ? shown : runs.contains(file) ? path.resolveSibling("") : path));
+                    NextCommands.word(oneHistory ? shown : isOnlyHistoryOfRun ? path.resolveSibling("") : path));
         }
     }
 
