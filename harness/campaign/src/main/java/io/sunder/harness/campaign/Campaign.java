@@ -19,6 +19,7 @@ import io.sunder.harness.campaign.triage.Triage;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.io.files.FolderKind;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
@@ -189,7 +190,8 @@ public final class Campaign {
         if (!budget.isZero()) {
             scenarios.runtimes().forEach(preparation);
         }
-        try (CampaignDirectory directory = CampaignDirectory.lock(path)) {
+        List<Path> inputs = sources.stream().map(Path::of).toList();
+        try (CampaignDirectory directory = CampaignDirectory.lock(path, FolderKind.CAMPAIGN, inputs)) {
             ResultFile results = directory.results();
             Optional<String> caveat = fresh ? Optional.empty() : checkReuse(scenarios, plan, results);
             prepare(directory, all, previous);
@@ -267,7 +269,6 @@ public final class Campaign {
 
     private void prepare(CampaignDirectory directory, CampaignPlan all, Optional<EarlierCampaign> previous) {
         JobFile identities = new JobFile(path);
-        directory.runs().requireOwnership(directory.results().exists() || identities.exists());
         if (fresh) {
             directory.results().clear();
             CampaignTrend.read(path).closed().write(path);

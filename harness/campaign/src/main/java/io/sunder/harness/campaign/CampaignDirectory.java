@@ -10,6 +10,7 @@ import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.CampaignTrend;
 import io.sunder.harness.campaign.summary.JUnitXml;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.io.files.FolderKind;
 import io.sunder.harness.run.directory.RunDirectory;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,22 +23,19 @@ public final class CampaignDirectory implements AutoCloseable {
     private final DirectoryLock lock;
     private final ResultFile results;
 
-    CampaignDirectory(Path path) {
+    private CampaignDirectory(Path path, DirectoryLock lock) {
         this.path = path;
-        this.lock = DirectoryLock.acquire(path);
+        this.lock = lock;
         this.results = new ResultFile(path);
     }
 
     /**
-     * Locks a directory for a campaign or hunt, and creates it if it does not exist.
+     * Locks a directory for a campaign, hunt or merge, and creates it if it does not exist.
      *
-     * @throws UsageException if it is in use, or was written by a merge
+     * @throws UsageException if it is in use, or has an input or the files of others
      */
-    public static CampaignDirectory lock(Path path) {
-        if (Merge.isMerged(path)) {
-            throw new UsageException(path + " was written by 'sunder merge'; choose another directory with --folder");
-        }
-        return new CampaignDirectory(path);
+    public static CampaignDirectory lock(Path path, FolderKind kind, List<Path> inputs) {
+        return new CampaignDirectory(path, DirectoryLock.acquire(path, kind, inputs));
     }
 
     public ResultFile results() {

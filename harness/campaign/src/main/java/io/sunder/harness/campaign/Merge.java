@@ -13,6 +13,7 @@ import io.sunder.harness.campaign.summary.CampaignTrend;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.io.files.FolderKind;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,7 +147,8 @@ public final class Merge {
      * @throws UsageException if the directory is in use or has other files
      */
     public CampaignReport into(Path path, Optional<Path> compareWith, Baseline baseline, HuntReporter hunts) {
-        try (CampaignDirectory directory = new CampaignDirectory(path)) {
+        List<Path> inputs = shards.stream().map(Shard::path).toList();
+        try (CampaignDirectory directory = CampaignDirectory.lock(path, FolderKind.MERGE, inputs)) {
             Optional<EarlierCampaign> previous =
                     compareWith.map(earlier -> EarlierCampaign.read(earlier, plan(), baseline));
             copyInto(path, directory, baseline);
@@ -181,12 +183,6 @@ public final class Merge {
     }
 
     private void copyInto(Path path, CampaignDirectory directory, Baseline baseline) throws IOException {
-        try (Stream<Path> files = Files.list(path)) {
-            if (!isMerged(path) && files.anyMatch(file -> !file.endsWith("lock"))) {
-                throw new UsageException(
-                        path + " has files that no merge wrote; choose another directory with --folder");
-            }
-        }
         JsonFile.write(
                 path.resolve(MARKER),
                 shards.stream().map(shard -> shard.path.toString()).toList());

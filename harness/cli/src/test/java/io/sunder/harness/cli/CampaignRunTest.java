@@ -11,6 +11,7 @@ import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.io.files.FolderKind;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,19 +56,20 @@ class CampaignRunTest {
 
     @Test
     void twoCampaignsDoNotWorkInOneDirectory() {
-        DirectoryLock lock = DirectoryLock.acquire(folder);
+        DirectoryLock lock = DirectoryLock.acquire(folder, FolderKind.CAMPAIGN, List.of());
         assertEquals(
                 ExitCode.USAGE,
                 Main.execute("run", "quickstart", "--seeds=1", "--budget=0s", "--folder", folder.toString()));
-        assertThrows(UsageException.class, () -> DirectoryLock.acquire(folder));
+        assertThrows(UsageException.class, () -> DirectoryLock.acquire(folder, FolderKind.CAMPAIGN, List.of()));
         lock.close();
-        DirectoryLock.acquire(folder).close();
+        DirectoryLock.acquire(folder, FolderKind.CAMPAIGN, List.of()).close();
     }
 
     @Test
     void anUnusableDirectoryIsReportedWithTheReason() throws Exception {
         Path file = Files.createFile(folder.resolve("file"));
-        RunException error = assertThrows(RunException.class, () -> DirectoryLock.acquire(file));
+        RunException error =
+                assertThrows(RunException.class, () -> DirectoryLock.acquire(file, FolderKind.CAMPAIGN, List.of()));
         assertEquals(file + " cannot be used: " + IoReason.of((IOException) error.getCause()), error.getMessage());
     }
 

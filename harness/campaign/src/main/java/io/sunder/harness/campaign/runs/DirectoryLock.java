@@ -2,6 +2,8 @@ package io.sunder.harness.campaign.runs;
 
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.io.files.FolderKind;
+import io.sunder.harness.io.files.Ownership;
 import io.sunder.harness.io.files.StateFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Collection;
 import java.util.Set;
 
 /**
@@ -33,14 +36,14 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Locks a directory, and creates it if it does not exist.
+     * {@linkplain Ownership#claim Claims} and locks a directory, and creates it if it does not exist.
      *
      * @throws UsageException if the directory is already locked, or has files that are not safe to write to
      * @throws RunException if the directory cannot be written
      */
-    public static DirectoryLock acquire(Path directory) {
+    public static DirectoryLock acquire(Path directory, FolderKind kind, Collection<Path> inputs) {
+        Ownership.claim(directory, kind, inputs);
         return RunException.wrapIo(directory + " cannot be used", () -> {
-            Files.createDirectories(directory);
             requireNoOutwardLinks(directory);
             Path file = directory.resolve("lock");
             StandardOpenOption creation = StateFile.exists(file) ? StandardOpenOption.WRITE : StandardOpenOption.CREATE;

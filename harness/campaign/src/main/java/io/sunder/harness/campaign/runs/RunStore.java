@@ -36,19 +36,6 @@ public final class RunStore {
         return root;
     }
 
-    /**
-     * Protects unrelated runs from deletion.
-     *
-     * @param owned whether the parent directory has the files that the caller wrote there earlier
-     * @throws RunException if the store has runs and is not owned
-     */
-    public void requireOwnership(boolean owned) {
-        if (!owned && !runs().isEmpty()) {
-            throw new RunException(root + " has runs that this command did not create and would delete;"
-                    + " choose another directory with --folder");
-        }
-    }
-
     /** Deletes all runs except those of the results. The store may have been moved since the results were written. */
     public void removeAllBut(List<RunSummary> results) {
         Set<Path> kept =

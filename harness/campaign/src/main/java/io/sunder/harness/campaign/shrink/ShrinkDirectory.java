@@ -71,7 +71,6 @@ public final class ShrinkDirectory {
         JobFile identity = new JobFile(path);
         ResultFile results = new ResultFile(path);
         RunStore runs = new RunStore(path);
-        runs.requireOwnership(identity.exists());
         if (fresh) {
             results.clear();
             runs.removeAllBut(List.of());

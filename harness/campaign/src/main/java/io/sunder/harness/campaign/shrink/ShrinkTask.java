@@ -10,6 +10,7 @@ import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.ClusterProgress;
+import io.sunder.harness.io.files.FolderKind;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.Scenario;
@@ -92,7 +93,7 @@ public record ShrinkTask(
             TimeBudget budget,
             ShrinkListener listener)
             throws InterruptedException {
-        DirectoryLock lock = DirectoryLock.acquire(directory.path());
+        DirectoryLock lock = DirectoryLock.acquire(directory.path(), FolderKind.SHRINK, List.of(run.directory()));
         try (lock) {
             directory.open(identity(), fresh);
             return new ShrinkJob(this, symptom, runner, directory, budget, listener).run(real);

@@ -2,10 +2,8 @@ package io.sunder.harness.campaign.runs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.error.RunException;
 import io.sunder.harness.run.directory.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,15 +73,6 @@ class RunStoreTest {
         assertFalse(Files.exists(first.path()));
         assertFalse(Files.exists(latest, LinkOption.NOFOLLOW_LINKS));
         assertFalse(Files.exists(store.resolve("runs/a/latest"), LinkOption.NOFOLLOW_LINKS));
-    }
-
-    @Test
-    void refusesAStoreWithUnrelatedRuns() {
-        new RunStore(store).requireOwnership(false);
-        run("a");
-        new RunStore(store).requireOwnership(true);
-        RunException thrown = assertThrows(RunException.class, () -> new RunStore(store).requireOwnership(false));
-        assertTrue(thrown.getMessage().contains("choose another directory"), thrown::getMessage);
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
-import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.Runtimes;
@@ -44,14 +43,6 @@ class ShrinkDirectoryTest {
         assertTrue(message.contains("was run a"), message);
         directory().open(task("run b"), true);
         directory().open(task("run b"), false);
-    }
-
-    @Test
-    void neverDeletesRunsThatItDidNotCreate() throws IOException {
-        Path run = Files.createDirectories(path.resolve("runs/s/20261204T220000.001Z"));
-        assertThrows(RunException.class, () -> directory().open(task("run a"), false));
-        assertThrows(RunException.class, () -> directory().open(task("run a"), true));
-        assertTrue(Files.exists(run));
     }
 
     @Test

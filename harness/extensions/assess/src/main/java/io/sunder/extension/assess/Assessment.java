@@ -13,6 +13,7 @@ import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.files.FolderKind;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
@@ -102,10 +103,9 @@ public final class Assessment {
         options.failures().stream()
                 .filter(failure -> !failure.standard())
                 .forEach(own -> requireApplicable(own.name(), applicable));
-        DirectoryLock lock = DirectoryLock.acquire(options.directory());
+        DirectoryLock lock = DirectoryLock.acquire(options.directory(), FolderKind.ASSESSMENT, List.of());
         try (lock) {
             RunStore store = new RunStore(options.directory());
-            store.requireOwnership(Files.isDirectory(scenarioDirectory()));
             store.removeAllBut(List.of());
             AssessmentFiles.delete(options.directory());
             options.runtime().orDefault().prepare(console);

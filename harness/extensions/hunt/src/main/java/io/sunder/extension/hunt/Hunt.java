@@ -22,6 +22,7 @@ import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.files.FolderKind;
 import io.sunder.harness.runner.OngoingRuns;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,16 +71,11 @@ public final class Hunt implements AutoCloseable {
         this.console = console;
         Path path = settings.directory();
         Optional<ShardFile> saved = ShardFile.read(path);
-        boolean isHunt = saved.flatMap(ShardFile::hunted).isPresent();
-        if (!isHunt && directory.results().exists()) {
-            throw new UsageException(path + " has files that no hunt wrote; choose another directory with --folder");
-        }
         int written = saved.map(file -> file.ended().orElse(0)).orElse(0);
         if (directory.results().read().size() < written) {
             throw new UsageException("the journal in " + path + " has lost some of its " + written
                     + " lines, and perhaps a finding; restore it, or choose another directory with --folder");
         }
-        directory.runs().requireOwnership(isHunt);
         shardFile = new ShardFile(
                 settings.shard().orElse(WorkShard.ALL),
                 new CampaignPlan(List.of(), Long.toString(settings.seed()), Map.of(NAME, settings.identity())),
@@ -109,7 +105,7 @@ public final class Hunt implements AutoCloseable {
      */
     public static Hunt open(HuntSettings settings, OngoingRuns runs, Console console) {
         Episodes generator = Episodes.of(settings);
-        CampaignDirectory directory = CampaignDirectory.lock(settings.directory());
+        CampaignDirectory directory = CampaignDirectory.lock(settings.directory(), FolderKind.HUNT, List.of());
         try {
             return new Hunt(settings, generator, directory, runs, console);
         } catch (RuntimeException e) {

@@ -22,6 +22,7 @@ import io.sunder.harness.decision.Decision;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.files.FolderKind;
 import io.sunder.harness.report.CrashPointSummary;
 import io.sunder.harness.report.SimulationRecord;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -136,7 +137,7 @@ public final class CrashSweep {
         if (Files.isSymbolicLink(directory)) {
             throw new UsageException(directory + " is a link; remove it");
         }
-        DirectoryLock lock = DirectoryLock.acquire(directory);
+        DirectoryLock lock = DirectoryLock.acquire(directory, FolderKind.CRASH_POINTS, List.of());
         try (lock) {
             removeEarlierSummary();
             new JobFile(directory)
