@@ -12,7 +12,6 @@ workload:
   guarantee: at-least-once
   input: {key: "user-{key}", value: '{"id": {id}, "amount": {random}}'}
   id: $.id
-  settle: 35s
 faults:
   - {at: 1s, pause: instance(1), for: 500ms}
 time-limit: 30s

@@ -2,9 +2,11 @@ package io.sunder.extension.application.run;
 
 import io.sunder.extension.application.run.ResultReader.Listing;
 import io.sunder.extension.application.run.ResultWait.Commitment;
+import io.sunder.extension.application.run.ResultWait.Presence;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.link.trace.InstanceActivity.Snapshot;
 import io.sunder.harness.run.plan.RunContext;
+import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
 import io.sunder.histories.history.event.ApplicationEvent.CatchUp;
 import io.sunder.histories.history.event.ApplicationEvent.Stall;
 import io.sunder.workloads.application.Backlog;
@@ -51,7 +53,7 @@ final class ApplicationEnd {
 
     /** Tells whether every expected result is present. It is asked only after the last input. */
     interface Completeness {
-        boolean test(List<Listing> listings) throws ListingException, InterruptedException;
+        Presence test(List<Listing> listings) throws ListingException, InterruptedException;
     }
 
     ApplicationEnd(
@@ -71,6 +73,13 @@ final class ApplicationEnd {
         return running.application().settle();
     }
 
+    private ResultWait newResultWait() {
+        boolean forbidsDuplicates = running.application().outputs().stream()
+                .anyMatch(output ->
+                        output.guarantee() != ProcessingGuarantee.AT_LEAST_ONCE || output.identicalDuplicates());
+        return new ResultWait(settle(), forbidsDuplicates, suspensions);
+    }
+
     /**
      * Waits after the last input has been written. An application that has not caught up may still write the results of
      * input that it has committed, so its outcome has no offsets.
@@ -79,7 +88,7 @@ final class ApplicationEnd {
         running.activity().forgetFetchOffsets();
         Duration limit = stallTimeout.multipliedBy(MAX_STALL_TIMEOUTS);
         Duration deadline = running.now().plus(limit);
-        ResultWait results = new ResultWait(settle(), suspensions);
+        ResultWait results = newResultWait();
         while (true) {
             Optional<String> obstacle = notRecovered();
             Backlog backlog = backlog();
@@ -87,7 +96,7 @@ final class ApplicationEnd {
                 Duration listedAt = running.now();
                 Outcome outcome = list(CatchUp.reached(backlog.offsets()));
                 Optional<Duration> waited =
-                        results.end(listedAt, outcome.listings, isComplete(outcome, complete), commitment(backlog));
+                        results.end(listedAt, outcome.listings, presence(outcome, complete), commitment(backlog));
                 if (waited.isPresent() && interference().isEmpty()) {
                     return new Outcome(
                             reached(backlog, OptionalLong.of(waited.get().toMillis())),
@@ -96,7 +105,7 @@ final class ApplicationEnd {
                 }
                 advanced = running.now();
             } else {
-                results = new ResultWait(settle(), suspensions);
+                results = newResultWait();
             }
             String state = obstacle.orElse(describe(backlog.remaining()));
             if (hasStalled(backlog) && interference().isEmpty()) {
@@ -152,7 +161,7 @@ final class ApplicationEnd {
             throws ListingException, InterruptedException {
         if (recovered && backlog.state() == State.UNCOMMITTED) {
             Outcome outcome = list(reached(backlog, OptionalLong.empty()));
-            if (isComplete(outcome, complete)) {
+            if (presence(outcome, complete) == Presence.ALL) {
                 return outcome;
             }
         }
@@ -168,9 +177,9 @@ final class ApplicationEnd {
         return new CatchUp(backlog.offsets(), Optional.empty(), Optional.empty(), settledMs, backlog.uncommitted());
     }
 
-    private static boolean isComplete(Outcome outcome, Completeness complete)
+    private static Presence presence(Outcome outcome, Completeness complete)
             throws ListingException, InterruptedException {
-        return outcome.listings.isPresent() && complete.test(outcome.listings.get());
+        return outcome.listings.isPresent() ? complete.test(outcome.listings.get()) : Presence.UNKNOWN;
     }
 
     private Commitment commitment(Backlog backlog) {

@@ -3,6 +3,7 @@ package io.sunder.extension.application.run;
 import io.sunder.extension.application.deployment.ApplicationInstance;
 import io.sunder.extension.application.run.ApplicationEnd.Outcome;
 import io.sunder.extension.application.run.ResultReader.Listing;
+import io.sunder.extension.application.run.ResultWait.Presence;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.phase.ActiveRun;
 import io.sunder.harness.run.phase.ScheduleClock;
@@ -94,8 +95,8 @@ final class ApplicationPhase {
     void finish() throws InterruptedException {
         try {
             requireKnownWriters();
-            Outcome outcome =
-                    new ApplicationEnd(running, reader, sender, active.journal()::suspensions).await(expected::areIn);
+            Outcome outcome = new ApplicationEnd(running, reader, sender, active.journal()::suspensions)
+                    .await(expected::presenceIn);
             expected.ofAllInput(outcome.listings().orElse(List.of())).forEach((output, results) -> {
                 if (!output.isOnePerInput()) {
                     record(ResultSet.EXPECTED, output, results);
@@ -178,7 +179,7 @@ final class ApplicationPhase {
             }
         }
         if (application.programs().size() > 1
-                || !expected.areIn(outcome.listings().get())) {
+                || expected.presenceIn(outcome.listings().get()) != Presence.ALL) {
             recordElsewhere();
         }
     }

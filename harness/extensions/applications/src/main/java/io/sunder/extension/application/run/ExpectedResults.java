@@ -1,6 +1,7 @@
 package io.sunder.extension.application.run;
 
 import io.sunder.extension.application.run.ResultReader.Listing;
+import io.sunder.extension.application.run.ResultWait.Presence;
 import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.workloads.application.InputRecords.Numbered;
 import io.sunder.workloads.application.Output;
@@ -87,15 +88,20 @@ final class ExpectedResults {
         return derived.get(sent);
     }
 
-    /** Returns whether no result is missing. */
-    boolean areIn(List<Listing> listings) throws ListingException, InterruptedException {
+    /** Returns whether the listings have the expected results. */
+    Presence presenceIn(List<Listing> listings) throws ListingException, InterruptedException {
         Map<Output, List<ApplicationResult>> expected = ofAllInput(listings);
-        return listings.stream()
-                .allMatch(listing -> expected.containsKey(listing.output())
-                        && reader.ids(listing.output())
-                                .areComplete(
-                                        Stream.concat(listing.results().stream(), listing.deadLetters().stream())
-                                                .toList(),
-                                        expected.get(listing.output())));
+        Presence presence = Presence.ALL;
+        for (Listing listing : listings) {
+            List<ApplicationResult> due = expected.get(listing.output());
+            List<ApplicationResult> present = Stream.concat(listing.results().stream(), listing.deadLetters().stream())
+                    .toList();
+            if (due == null) {
+                presence = Presence.UNKNOWN;
+            } else if (!reader.ids(listing.output()).areComplete(present, due)) {
+                return Presence.SOME_MISSING;
+            }
+        }
+        return presence;
     }
 }

@@ -2,6 +2,7 @@ package io.sunder.extension.application.run;
 
 import io.sunder.extension.application.run.ApplicationEnd.Outcome;
 import io.sunder.extension.application.run.ResultReader.Listing;
+import io.sunder.extension.application.run.ResultWait.Presence;
 import io.sunder.harness.cluster.evidence.NodeData;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.error.RunException;
@@ -75,7 +76,8 @@ final class FaultFreeRun {
             new ApplicationStart(running, reader).start();
             running.deployment().supervise();
             write(input, running);
-            Outcome outcome = new ApplicationEnd(running, reader, Optional.empty(), () -> 0).await(listings -> false);
+            Outcome outcome =
+                    new ApplicationEnd(running, reader, Optional.empty(), () -> 0).await(_ -> Presence.UNKNOWN);
             if (outcome.catchUp().problem().isPresent()) {
                 throw failure(outcome.catchUp().problem().get() + "\n" + running.logTail());
             }
