@@ -1,7 +1,7 @@
 """Sunder client adapter for kafka-python: requests on stdin, responses on stdout, one JSON object per line."""
 import json, logging, sys, threading
 from base64 import b64decode, b64encode
-from kafka import ConsumerRebalanceListener, KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition, __version__, errors
+from kafka import ConsumerRebalanceListener, KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition, __version__
 
 logging.basicConfig(level=logging.WARNING, format="%(asctime)s %(name)s %(message)s")
 lock, producer, consumer = threading.Lock(), None, None
@@ -15,8 +15,8 @@ def partition(key):
 
 def name(p): return f"{p.topic}-{p.partition}"
 
-def failure(e):  # An error is definite only if no earlier attempt can have written the record.
-    return dict(error=f"{type(e).__name__}: {e}", definite=isinstance(e, errors.MessageSizeTooLargeError))
+def failure(e):  # No error is definite, because an earlier attempt may have written the record.
+    return dict(error=f"{type(e).__name__}: {e}")
 
 def make(kind, config):
     def typed(text): return json.loads(text) if text in ("true", "false") or text.lstrip("-").isdigit() else text

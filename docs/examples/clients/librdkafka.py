@@ -15,8 +15,8 @@ def partition(key, offset=OFFSET_BEGINNING):
     topic, number = key.rsplit("-", 1)
     return TopicPartition(topic, int(number), offset)
 
-def failure(error):  # An error is definite only if no earlier attempt can have written the record.
-    return dict(error=f"{error.name()}: {error.str()}", definite=error.name() == "MSG_SIZE_TOO_LARGE", fatal=error.fatal() or error.name() == "_FATAL")
+def failure(error):  # Once a record is queued, no error is definite, because an earlier attempt may have written it.
+    return dict(error=f"{error.name()}: {error.str()}", fatal=error.fatal() or error.name() == "_FATAL")
 
 def rebalance_callback(kind):
     def callback(_, partitions):
@@ -72,6 +72,6 @@ for line in sys.stdin:
                 if producer is not None: producer.flush(seconds)
                 if consumer is not None: consumer.close()
             case other: raise ValueError(f"unknown request {other}")
-    except KafkaException as e: response = failure(e.args[0])
+    except KafkaException as e: response = {**failure(e.args[0]), "definite": r["do"] == "send"}
     except Exception as e: response = {"error": f"{type(e).__name__}: {e}"}
     emit(id=r["id"], **response)

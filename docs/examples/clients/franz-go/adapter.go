@@ -6,7 +6,6 @@ import (
 	"errors"
 
 	"github.com/twmb/franz-go/pkg/kadm"
-	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
@@ -30,7 +29,7 @@ func serve(ctx context.Context, r request) {
 			if settings["acks"] == "0" { // with acks=0, the library's offset is only a local count
 				sent.Offset = -1
 			}
-			r.respond(line{"offset": sent.Offset, "definite": errors.Is(err, kerr.MessageTooLarge)}, err)
+			r.respond(line{"offset": sent.Offset}, err)
 		})
 		return
 	case "assign":

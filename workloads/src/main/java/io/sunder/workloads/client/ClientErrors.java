@@ -48,24 +48,25 @@ public final class ClientErrors {
         SEVERAL
     }
 
-    private static final List<Class<? extends Throwable>> ALWAYS = List.of(
-            ProgramException.Refused.class,
-            AuthorizationException.class,
+    /** A broker returns these errors only before the append. */
+    private static final List<Class<? extends Throwable>> BEFORE_APPEND = List.of(
+            TopicAuthorizationException.class,
             InvalidTopicException.class,
             InvalidReplicationFactorException.class,
             InvalidRequiredAcksException.class,
             UnsupportedCompressionTypeException.class,
-            UnsupportedForMessageFormatException.class);
-
-    private static final List<Class<? extends Throwable>> SINGLE_ATTEMPT = List.of(
-            UnknownTopicOrPartitionException.class,
+            UnsupportedForMessageFormatException.class,
             NotEnoughReplicasException.class,
             InvalidTimestampException.class,
             RecordTooLargeException.class,
             RecordBatchTooLargeException.class);
 
-    private static final List<Class<? extends Throwable>> BEFORE_QUEUEING =
-            List.of(TimeoutException.class, AuthenticationException.class, SerializationException.class);
+    private static final List<Class<? extends Throwable>> BEFORE_QUEUEING = List.of(
+            TimeoutException.class,
+            AuthenticationException.class,
+            AuthorizationException.class,
+            SerializationException.class,
+            UnknownTopicOrPartitionException.class);
 
     private static final List<Class<? extends Throwable>> FATAL_FOR_PRODUCERS = List.of(
             ProgramException.Fatal.class,
@@ -87,17 +88,15 @@ public final class ClientErrors {
      * <p>Whether an error is definite depends on the number of attempts:
      *
      * <ul>
-     * <li><b>Always definite</b>: the broker or client rejects the record before the append, for a reason that does not
-     *     change between attempts: authorization, topic name, acks, compression or message format. A scenario that
-     *     changes ACLs during the run should use {@code retries=0}.
-     * <li><b>Definite for a single attempt</b>: rejected before the append, but for a transient reason, so an earlier
-     *     attempt may have succeeded. For example, attempt 1 is appended and its response lost. The leader restarts,
-     *     attempt 2 gets {@code UnknownTopicOrPartition}, and the delivery timeout expires. The producer reports that
-     *     error although the record is in the log. The same applies to {@code NotEnoughReplicas}, and to the
-     *     limits of sizes and timestamps, since a limit or a broker's clock can change.
-     * <li><b>Definite before queueing</b>: a {@code TimeoutException} (including {@code BufferExhaustedException}) from
-     *     {@code send()} itself means no metadata or buffer memory within {@code max.block.ms}. In a callback it means
-     *     a request without a response, which is indefinite.
+     * <li><b>Before queueing</b>, the client's own checks are definite. A {@code TimeoutException} from {@code send()}
+     *     itself means no metadata or buffer memory within {@code max.block.ms}. In a callback it means a request
+     *     without a response, which is indefinite.
+     * <li><b>After a single attempt</b>, the errors that a broker returns only before the append are definite.
+     *     {@code UnknownTopicOrPartition} is not among them: a request that waits for the followers gets it if the
+     *     topic is deleted meanwhile ({@code ReplicaManager.getPartitionOrError}). Nor are the authorization errors of
+     *     the cluster and of a transactional id, with which {@code Sender.maybeAbortBatches} fails batches in flight.
+     * <li><b>After retries</b>, no error of Kafka is definite. The first attempt may have been appended and its response
+     *     lost, before a limit or an ACL changed, or a fault injected the error.
      * </ul>
      *
      * <p>Everything else is indefinite, including {@code NotLeaderOrFollower} (also returned when the leader steps down
@@ -109,11 +108,11 @@ public final class ClientErrors {
      */
     public static EventType sendOutcome(Throwable error, Attempts attempts) {
         boolean definite = switch (attempts) {
-            case NONE -> isAny(ALWAYS, error) || isAny(SINGLE_ATTEMPT, error) || isAny(BEFORE_QUEUEING, error);
-            case ONE -> isAny(ALWAYS, error) || isAny(SINGLE_ATTEMPT, error);
-            case SEVERAL -> isAny(ALWAYS, error);
+            case NONE -> isAny(BEFORE_APPEND, error) || isAny(BEFORE_QUEUEING, error);
+            case ONE -> isAny(BEFORE_APPEND, error);
+            case SEVERAL -> false;
         };
-        return definite ? EventType.FAIL : EventType.INFO;
+        return definite || error instanceof ProgramException.Refused ? EventType.FAIL : EventType.INFO;
     }
 
     /**

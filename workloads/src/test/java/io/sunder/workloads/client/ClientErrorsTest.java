@@ -1,15 +1,12 @@
 package io.sunder.workloads.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.history.EventType;
 import io.sunder.workloads.client.ClientErrors.Attempts;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.LogTruncationException;
@@ -41,7 +38,6 @@ import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -67,19 +63,19 @@ class ClientErrorsTest {
     /** Each error with its outcome before queueing, after one attempt and after retries: D definite, I indefinite. */
     static Stream<Arguments> table() {
         return Stream.of(
-                row(new TopicAuthorizationException(MESSAGE), "DDD"),
-                row(new ClusterAuthorizationException(MESSAGE), "DDD"),
-                row(new TransactionalIdAuthorizationException(MESSAGE), "DDD"),
-                row(new AuthorizationException(MESSAGE), "DDD"),
-                row(new InvalidTopicException(MESSAGE), "DDD"),
-                row(new InvalidReplicationFactorException(MESSAGE), "DDD"),
-                row(new InvalidRequiredAcksException(MESSAGE), "DDD"),
+                row(new TopicAuthorizationException(MESSAGE), "DDI"),
+                row(new ClusterAuthorizationException(MESSAGE), "DII"),
+                row(new TransactionalIdAuthorizationException(MESSAGE), "DII"),
+                row(new AuthorizationException(MESSAGE), "DII"),
+                row(new InvalidTopicException(MESSAGE), "DDI"),
+                row(new InvalidReplicationFactorException(MESSAGE), "DDI"),
+                row(new InvalidRequiredAcksException(MESSAGE), "DDI"),
                 row(new InvalidTimestampException(MESSAGE), "DDI"),
                 row(new RecordTooLargeException(MESSAGE), "DDI"),
                 row(new RecordBatchTooLargeException(MESSAGE), "DDI"),
-                row(new UnsupportedCompressionTypeException(MESSAGE), "DDD"),
-                row(new UnsupportedForMessageFormatException(MESSAGE), "DDD"),
-                row(new UnknownTopicOrPartitionException(MESSAGE), "DDI"),
+                row(new UnsupportedCompressionTypeException(MESSAGE), "DDI"),
+                row(new UnsupportedForMessageFormatException(MESSAGE), "DDI"),
+                row(new UnknownTopicOrPartitionException(MESSAGE), "DII"),
                 row(new NotEnoughReplicasException(MESSAGE), "DDI"),
                 row(new TimeoutException(MESSAGE), "DII"),
                 row(new BufferExhaustedException(MESSAGE), "DII"),
@@ -125,43 +121,9 @@ class ClientErrorsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Errors.class)
-    void everyRetriableErrorOfTheProtocolIsIndefiniteForAProducerThatRetries(Errors code) {
-        if (code.exception() instanceof RetriableException retriable) {
-            assertEquals(EventType.INFO, ClientErrors.sendOutcome(retriable, Attempts.SEVERAL), code.name());
-        }
-    }
-
-    @Test
-    void onlyTheListedErrorsOfTheProtocolAreDefiniteForAProducerThatRetries() {
-        Set<String> definite = Arrays.stream(Errors.values())
-                .filter(code -> code.exception() != null)
-                .filter(code -> ClientErrors.sendOutcome(code.exception(), Attempts.SEVERAL) == EventType.FAIL)
-                .map(Enum::name)
-                .collect(Collectors.toCollection(TreeSet::new));
-        assertEquals(
-                new TreeSet<>(Set.of(
-                        "TOPIC_AUTHORIZATION_FAILED",
-                        "CLUSTER_AUTHORIZATION_FAILED",
-                        "GROUP_AUTHORIZATION_FAILED",
-                        "TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
-                        "DELEGATION_TOKEN_AUTHORIZATION_FAILED",
-                        "INVALID_TOPIC_EXCEPTION",
-                        "INVALID_REPLICATION_FACTOR",
-                        "INVALID_REQUIRED_ACKS",
-                        "UNSUPPORTED_COMPRESSION_TYPE",
-                        "UNSUPPORTED_FOR_MESSAGE_FORMAT")),
-                definite);
-    }
-
-    @Test
-    void retriableErrorsWereSeenAtAll() {
-        long retriable = Arrays.stream(Errors.values())
-                .map(Errors::exception)
-                .filter(Objects::nonNull)
-                .filter(RetriableException.class::isInstance)
-                .count();
-        assertTrue(retriable > 30, () -> "only " + retriable + " retriable errors in the protocol");
+    @EnumSource(value = Errors.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    void everyErrorOfTheProtocolIsIndefiniteForAProducerThatRetries(Errors code) {
+        assertEquals(EventType.INFO, ClientErrors.sendOutcome(code.exception(), Attempts.SEVERAL));
     }
 
     @Test

@@ -22,10 +22,10 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.NetworkException;
+import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -141,7 +141,7 @@ class ProducerSessionTest {
 
     @Test
     void aProcessContinuesAfterADefiniteFailure() throws InterruptedException {
-        ProducerSession session = session(1, Attempts.SEVERAL);
+        ProducerSession session = session(1, Attempts.ONE);
         send(session, 0, 5);
         producer.failLater(new InvalidTopicException("a name"));
         send(session, 0, 6);
@@ -209,9 +209,9 @@ class ProducerSessionTest {
     @Test
     void aTransientErrorIsDefiniteOnlyIfTheProducerDoesNotRetry() throws InterruptedException {
         send(session(1, Attempts.SEVERAL), 0, 5);
-        producer.failLater(new UnknownTopicOrPartitionException("restarting"));
+        producer.failLater(new NotEnoughReplicasException("1 of 2"));
         send(session(1, Attempts.ONE), 0, 6);
-        producer.failLater(new UnknownTopicOrPartitionException("restarting"));
+        producer.failLater(new NotEnoughReplicasException("1 of 2"));
         assertTrue(run.lines().get(1).startsWith("0 info send"), run.lines().get(1));
         assertTrue(run.lines().get(3).contains(" fail send"), run.lines().get(3));
     }
