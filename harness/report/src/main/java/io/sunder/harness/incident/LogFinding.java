@@ -26,6 +26,8 @@ public record LogFinding(
         POSSIBLE_LOSS("possible"),
         FAILED_DISK("disk"),
         FATAL_EXIT("exit"),
+        /** A thread had an uncaught exception or an error of the JVM, and its node may have continued without it. */
+        FAILED_THREAD("thread"),
         /** A starting broker removed a damaged batch and all that followed, or had a shorter log than before. */
         RECOVERY_CUT("recovery"),
         /** A follower removed offsets that its leader did not have, and that may or may not have been committed. */

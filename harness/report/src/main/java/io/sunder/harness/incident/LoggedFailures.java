@@ -8,12 +8,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds failed log directories, fatal exits, unclean shutdowns and unclean elections in Kafka's log lines. */
+/** Finds failed log directories, fatal exits, failed threads, unclean shutdowns and unclean elections in log lines. */
 final class LoggedFailures {
     /** The group is the log directory, without the path of a checkpoint file in it. */
     private static final Pattern FAILED_DIRECTORY =
@@ -26,6 +27,19 @@ final class LoggedFailures {
             "(?:Shutdown broker because|Encountered fatal fault:|Exiting Kafka due to|Terminating due to"
                     + "|Halting because|Shutting down because|(?=Fatal error during \\w+ startup)) ?"
                     + "(.+?)\\.?(?: Prepare to shutdown.*| \\([\\w.$]+\\).*)?$");
+
+    /** The JVM prints these lines without a level, so they can follow the stack trace of another entry. */
+    private static final Pattern JVM_ENTRY = Pattern.compile("Exception in thread \"|Terminating due to ");
+
+    /**
+     * The lines of KafkaThread, KafkaScheduler, ShutdownableThread and the JVM on an uncaught exception, and any error
+     * of the JVM that Kafka has caught. The group that matches, if any, is the thread's name.
+     */
+    private static final Pattern FAILED_THREAD =
+            Pattern.compile("Uncaught exception in (?:thread|scheduled task) '([^']{1,200})'"
+                    + "|\\[([^\\[\\]]{1,200})]:? Error due to(?: \\(|$)"
+                    + "|(?:Exception|UncaughtExceptionHandler) in thread \"([^\"]{1,200})\""
+                    + "|\\bjava\\.lang\\.(?:OutOfMemory|StackOverflow|Internal)Error\\b");
 
     /** Kafka recovers its metadata log at every start. */
     private static final Pattern UNCLEAN_SHUTDOWN = Pattern.compile(
@@ -51,16 +65,16 @@ final class LoggedFailures {
     /** By broker and partition, the index of the unclean election whose role change follows. */
     private final Map<Map.Entry<Integer, String>, Integer> awaitingOffset = new HashMap<>();
 
-    /** Returns whether a line reports a fatal exit, a failed log directory or an unclean election. */
+    /** Returns whether a line reports a fatal exit, a failed log directory or thread, or an unclean election. */
     static boolean isFailure(String text) {
-        return Stream.of(FATAL_EXIT, FAILED_DIRECTORY, UNCLEAN_ELECTION)
+        return Stream.of(FATAL_EXIT, FAILED_DIRECTORY, FAILED_THREAD, UNCLEAN_ELECTION)
                 .anyMatch(pattern -> pattern.matcher(text).find());
     }
 
     /** Adds the next line of a node, and returns whether it reports a failure. */
     boolean add(int node, TimedLine line) {
         int before = failures.size();
-        if (line.hasLevel()) {
+        if (line.hasLevel() || JVM_ENTRY.matcher(line.text()).find()) {
             awaitingCause.remove(node);
         }
         if (!awaitingCause.containsKey(node)) {
@@ -90,15 +104,25 @@ final class LoggedFailures {
         Matcher exit = FATAL_EXIT.matcher(text);
         Matcher directory = FAILED_DIRECTORY.matcher(text);
         Matcher election = UNCLEAN_ELECTION.matcher(text);
+        Matcher thread = FAILED_THREAD.matcher(text);
         String broker = node < 0 ? "a broker" : "broker " + node;
+        String name = node < 0 ? "a node" : "node " + node;
         if (exit.find()) {
             awaitingCause.put(node, failures.size());
-            String summary = (node < 0 ? "a node" : "node " + node) + " exited: " + exit.group(1);
+            String summary = name + " exited: " + exit.group(1);
             failures.add(new Failure(Kind.FATAL_EXIT, "", node, time, summary, ""));
         } else if (directory.find()) {
             awaitingCause.put(node, failures.size());
             String summary = "the log directory " + directory.group(1) + " of " + broker + " failed";
             failures.add(new Failure(Kind.FAILED_DISK, directory.group(1), node, time, summary, ""));
+        } else if (thread.find()) {
+            awaitingCause.put(node, failures.size());
+            String which = Stream.of(thread.group(1), thread.group(2), thread.group(3))
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .map("the thread "::concat)
+                    .orElse("a thread");
+            failures.add(new Failure(Kind.FAILED_THREAD, "", node, time, which + " of " + name + " failed", ""));
         } else if (election.find()) {
             boolean ofController = election.group(1) != null;
             String partition = election.group(ofController ? 1 : 3);

@@ -1,6 +1,7 @@
 package io.sunder.harness.incident;
 
 import static io.sunder.harness.incident.LogFinding.Kind.FAILED_DISK;
+import static io.sunder.harness.incident.LogFinding.Kind.FAILED_THREAD;
 import static io.sunder.harness.incident.LogFinding.Kind.FATAL_EXIT;
 import static io.sunder.harness.incident.LogFinding.Kind.LOSS;
 import static io.sunder.harness.incident.LogFinding.Kind.POSSIBLE_LOSS;
@@ -29,6 +30,7 @@ import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What brokers' logs alone show about crashes, disks and elections. Each line follows the previous one by a second. */
@@ -264,6 +266,40 @@ class LogFindingsTest {
         assertThat(kinds()).containsExactly(RECOVERY_CUT);
         assertThat(read().headline()).contains("no leader from which it could fetch");
         assertThat(read().notes()).singleElement().asString().endsWith("brokers 2, 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ERROR Uncaught exception in thread 'handler-3': (a.B);java.lang.OutOfMemoryError: Java heap space | handler-3 | OutOfMemoryError
+            ERROR Uncaught exception in scheduled task 'isr-expiration' (a.B);java.lang.AssertionError | isr-expiration | AssertionError
+            ERROR [kafka-log-cleaner-thread-0]: Error due to (a.B);java.lang.IllegalStateException: x | cleaner-thread-0 | IllegalStateException
+            ERROR [ReplicaFetcher replicaId=1, leaderId=2] Error due to (a.B);java.lang.NullPointerException | ReplicaFetcher | NullPointerException
+            INFO Idle;Exception in thread "reaper" java.lang.NoClassDefFoundError: a/B | reaper | NoClassDefFoundError
+            ERROR Processor got uncaught exception. (a.B);java.lang.OutOfMemoryError: Direct buffer memory | a thread | OutOfMemoryError
+            """)
+    void aFailedThreadIsNamedWithItsError(String entry, String thread, String error) throws IOException {
+        log(1, entry.replace(';', '\n'));
+
+        assertThat(read().findings()).extracting(LogFinding::kind).containsExactly(FAILED_THREAD);
+        assertThat(read().headline()).contains(thread, error);
+    }
+
+    @Test
+    void aHandledExceptionOrAnOptionOfTheJvmIsNoFailedThread() throws IOException {
+        created();
+        log(1, "INFO Options: -XX:+HeapDumpOnOutOfMemoryError");
+        log(1, "WARN [ReplicaFetcher replicaId=1] Error in response\njava.io.IOException: disconnected");
+
+        assertThat(read().findings()).isEmpty();
+    }
+
+    @Test
+    void theExitOfTheJvmAfterAFailedThreadIsAFindingOfItsOwn() throws IOException {
+        log(
+                1,
+                "ERROR Uncaught exception in thread 'a':\njava.lang.StackOverflowError\nTerminating due to java.lang.OutOfMemoryError: Metaspace");
+
+        assertThat(read().findings()).extracting(LogFinding::kind).containsExactly(FATAL_EXIT, FAILED_THREAD);
     }
 
     @Test
