@@ -6,6 +6,10 @@ import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +70,48 @@ class LeaderIsrTest {
                 {'index':6,'process':'observer','type':'info','f':'cluster','value':{'a':{'leader':2,'epoch':1,'isr':[2]}}}
                 """.formatted(oldIsr, laterIsr).replace('\'', '"');
         Path file = Files.writeString(directory.resolve("history.jsonl"), history);
+
+        assertEquals(violations, HistoryCheck.check(file).count(AnomalyKind.ACK_BELOW_MIN_ISR), reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kill  | 1 | begin witness elect send end | 1 | the deposed leader is dead
+            kill  | 1 | begin witness elect end elect send | 1 | it has restarted, and knows of the election
+            kill  | 1 | begin witness end elect send | 1 | it has restarted, and so has lost its epoch
+            kill  | 1 | elect send begin witness end | 0 | it was killed only after the send
+            pause | 1 | begin witness elect send end | 1 | it is paused
+            pause | 1 | begin witness elect end elect send | 0 | it continues, and may not know of the election
+            kill  | 3 | begin witness elect send end | 1 | it cannot remove its dead follower from the ISR
+            kill  | 3 | begin witness end elect send | 0 | its follower has restarted before the election
+            kill  | 4 | begin witness elect send end | 0 | it does not need that broker
+            """)
+    void aDeposedLeaderStopsOnceAMemberOfItsIsrHasStopped(
+            String fault, int node, String steps, long violations, String reason, @TempDir Path directory)
+            throws IOException {
+        String cluster = "'process':'observer','type':'info','f':'cluster','value':{'a':{%s}}";
+        String elected = cluster.formatted("'leader':2,'epoch':1,'isr':[2]");
+        List<String> events = new ArrayList<>(List.of(cluster.formatted("'leader':1,'epoch':0,'isr':[1,3]")));
+        for (String step : steps.split(" ", -1)) {
+            switch (step) {
+                case "elect" -> events.add(elected);
+                case "send" -> {
+                    events.add("'process':1,'type':'invoke','f':'send','value':[['send','a',10]]");
+                    events.add("'process':1,'type':'ok','f':'send','value':[['send','a',[0,10]]]");
+                    events.add(elected);
+                }
+                default ->
+                    events.add(
+                            "'process':'nemesis','type':'info','f':'%s','value':{'id':'f','phase':'%s','targets':['%d']%s}"
+                                    .formatted(fault, step, node, step.equals("witness") ? ",'witness':'seen'" : ""));
+            }
+        }
+        String history =
+                "{'format':'sunder-history/1','contract':{'min-insync-replicas':2,'unclean-leader-election':true}}\n"
+                        + IntStream.range(0, events.size())
+                                .mapToObj(i -> "{'index':" + i + "," + events.get(i) + "}\n")
+                                .collect(Collectors.joining());
+        Path file = Files.writeString(directory.resolve("history.jsonl"), history.replace('\'', '"'));
 
         assertEquals(violations, HistoryCheck.check(file).count(AnomalyKind.ACK_BELOW_MIN_ISR), reason);
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -124,6 +125,11 @@ public final class NodeTimeline {
                 .mapToLong(Outage::certainFromEvent)
                 .min()
                 .orElse(EventIndex.NEVER);
+    }
+
+    /** Returns the events at which a node's outages certainly began and possibly ended. */
+    LongStream outageEvents(int node) {
+        return outages(node).flatMapToLong(outage -> LongStream.of(outage.certainFromEvent, outage.certainUntilEvent));
     }
 
     /** Returns the first fault between two events that deleted or corrupted data of a node. */

@@ -49,14 +49,16 @@ public final class PartitionTimeline {
         this.epochs = new ReplicaEpochs(observed, reports);
         this.phases = List.copyOf(Phases.of(observed, epochs));
         this.leftEpochEvents = phases.stream().mapToLong(this::leftEpochBy).toArray();
-        this.isrEvents = LongStream.concat(
+        this.isrEvents = Stream.of(
                         LongStream.of(leftEpochEvents),
+                        observed.replicas().stream().flatMapToLong(nodes::outageEvents),
                         phases.stream()
                                 .flatMapToLong(phase -> LongStream.of(
                                         phase.earliestEvent(),
                                         phase.observedEvent(),
                                         phase.appliedEvent(),
                                         phase.confirmedEvent())))
+                .flatMapToLong(events -> events)
                 .sorted()
                 .toArray();
         this.isrKeptUntilEvent = phases.isEmpty()
@@ -166,7 +168,7 @@ public final class PartitionTimeline {
     /**
      * Returns every ISR that a leader can have used between two events, or empty if some may be unknown. A leader uses
      * only the states that the controller committed for its epoch, but it may do so until it has entered a later epoch
-     * or a later leader has applied a state with a member of that ISR. An unclean election alone does not stop it.
+     * or {@linkplain #isEndedBy has lost a member of that ISR}. An unclean election alone does not stop it.
      */
     public Optional<List<List<Integer>>> usedIsrs(long fromEvent, long toEvent) {
         return usedIsrs.computeIfAbsent(
@@ -178,27 +180,54 @@ public final class PartitionTimeline {
         if (phases.isEmpty() || phases.get(0).observedEvent() > fromEvent) {
             return Optional.empty();
         }
-        List<List<Integer>> used = new ArrayList<>();
+        List<Integer> usedPhases = new ArrayList<>();
         boolean complete = true;
         boolean confirmed = false;
         for (int i = 0; i < phases.size(); i++) {
             Phase phase = phases.get(i);
             confirmed |= phase.confirmedEvent() > toEvent;
             if (phase.appliedEvent() < fromEvent) {
-                ObservedState state = phase.state();
-                used.removeIf(isr ->
-                        isr.isEmpty() || isr.contains(state.leader()) || !Collections.disjoint(isr, state.isr()));
+                usedPhases.removeIf(earlier -> isEndedBy(earlier, phase, fromEvent, toEvent));
                 complete = true;
             } else if (phase.earliestEvent() <= toEvent && i > 0) {
                 complete &= !phase.afterMissedEpochs() && phase.gap().isEmpty();
             }
             if (phase.earliestEvent() <= toEvent && phase.state().hasLeader() && leftEpochEvents[i] >= fromEvent) {
-                used.add(phase.state().isr());
+                usedPhases.add(i);
             }
         }
-        return complete && confirmed && !used.contains(List.<Integer>of())
-                ? Optional.of(used.stream().distinct().toList())
-                : Optional.empty();
+        List<List<Integer>> used = usedPhases.stream()
+                .map(i -> phases.get(i).state().isr())
+                .distinct()
+                .toList();
+        return complete && confirmed && !used.contains(List.<Integer>of()) ? Optional.of(used) : Optional.empty();
+    }
+
+    /**
+     * Returns whether the leader of a phase cannot commit between two events, given that a later phase was applied
+     * before them. A deposed leader cannot shrink its ISR, so it needs every member. A member is lost if it is in the
+     * later ISR, if it is not running, or if it has restarted with later metadata.
+     */
+    private boolean isEndedBy(int position, Phase applied, long fromEvent, long toEvent) {
+        Phase phase = phases.get(position);
+        List<Integer> isr = phase.state().isr();
+        if (isr.isEmpty()
+                || isr.contains(applied.state().leader())
+                || !Collections.disjoint(isr, applied.state().isr())) {
+            return true;
+        }
+        Phase next = phases.get(position + 1);
+        int leader = phase.state().leader();
+        // A restarted broker leads only in a new epoch. A follower may have left the ISR before the election.
+        long leaderEvent = next.afterMissedEpochs()
+                ? applied.observedEvent()
+                : Math.max(phase.observedEvent(), phase.confirmedEvent());
+        return isr.stream()
+                .filter(node -> node == leader
+                        || !(next.afterMissedEpochs() || next.gap().includes(node)))
+                .anyMatch(node -> nodes.wasStopped(node, fromEvent, toEvent)
+                        || nodes.deadUntilAfter(node, node == leader ? leaderEvent : applied.observedEvent())
+                                < fromEvent);
     }
 
     /** Returns whether every ISR that a leader can have used between two events was smaller than a size. */
