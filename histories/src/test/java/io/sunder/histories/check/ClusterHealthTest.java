@@ -32,6 +32,7 @@ class ClusterHealthTest {
         assertEquals("", judge(STARTED + "node: 2 exited harness"));
         assertEquals("node-exited", judge(STARTED + "node: 2 exited signal"));
         assertEquals("node-exited", judge(STARTED + "node: 2 exited out-of-memory"));
+        assertEquals("node-exited", judge(STARTED + "node: 2 exited resource-limit"));
     }
 
     @Test

@@ -263,13 +263,14 @@ public abstract class ClusterNode {
         if (exitExpected) {
             return Optional.of(new NodeExit(ExitCause.HARNESS, status, Optional.empty()));
         }
-        ExitCause cause = machineProblem()
-                .or(() -> NodeExit.causeOf(status, target.jvm().isPresent()))
+        Optional<ExitCause> problem = machineProblem();
+        awaitLog();
+        ExitCause cause = problem.or(() -> NodeExit.causeOf(status, target.jvm().isPresent()))
+                .or(() -> NodeExit.causeOf(files().lastLines(logSizeAtStart)))
                 .orElse(
                         status.equals(OptionalInt.of(0)) && failedLogDirs.haveTimedOut()
                                 ? ExitCause.LOG_DIR_FAILURE_TIMEOUT
                                 : ExitCause.SELF);
-        awaitLog();
         // A process that is terminated from outside logs nothing about it.
         Optional<String> exception = cause == ExitCause.SIGNAL ? Optional.empty() : files().lastError(logSizeAtStart);
         return Optional.of(new NodeExit(cause, status, exception));

@@ -51,6 +51,12 @@ public record NodeExit(ExitCause cause, OptionalInt status, Optional<String> exc
             "(?:NullPointer|IllegalState|IndexOutOfBounds|Arithmetic|NoSuchElement|ConcurrentModification"
                     + "|BufferUnderflow|BufferOverflow)Exception|(?:Assertion|Match|StackOverflow)Error");
 
+    /** The texts of EMFILE and ENFILE in glibc, musl and Go, and of the JVM and Go without a thread or a mapping. */
+    private static final Pattern RESOURCE_LIMIT = Pattern.compile(
+            "too many open files|no file descriptors available|unable to create (?:new )?native thread"
+                    + "|failed to create new OS thread|OutOfMemoryError: Map failed",
+            Pattern.CASE_INSENSITIVE);
+
     /**
      * Returns whether a JVM server that was starting for the first time logged an exception of its own and exited, as
      * opposed to rejecting its input or its machine.
@@ -104,6 +110,19 @@ public record NodeExit(ExitCause cause, OptionalInt status, Optional<String> exc
         String first = trace.isEmpty() ? "" : TRACE_SEPARATOR + abbreviate(trace.get(0));
         String root = trace.size() < 2 ? "" : TRACE_SEPARATOR + abbreviate(trace.getLast());
         return Optional.of(abbreviate(lines.get(error)) + first + root);
+    }
+
+    /**
+     * Returns the cause that a log's last error proves, if any. An error without an exception, such as
+     * Kafka's "all log dirs have failed", is due to the last exception before it.
+     *
+     * @param lines the end of the log, without stack frames
+     */
+    static Optional<ExitCause> causeOf(List<String> lines) {
+        int from = Math.min(lastMatch(lines, ERROR), lastMatch(lines, EXCEPTION));
+        return lines.subList(Math.max(0, from), lines.size()).stream().anyMatch(RESOURCE_LIMIT.asPredicate())
+                ? Optional.of(ExitCause.RESOURCE_LIMIT)
+                : Optional.empty();
     }
 
     private static int lastMatch(List<String> lines, Pattern pattern) {

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -76,11 +77,15 @@ public record NodeFiles(Path directory) {
 
     /** Returns the last error that was logged after a byte position; see {@link NodeExit#lastError}. */
     Optional<String> lastError(long position) {
+        return NodeExit.lastError(lastLines(position)).map(text -> text.replace(directory + "/", ""));
+    }
+
+    /** Returns the last lines that were logged after a byte position, without stack frames. */
+    List<String> lastLines(long position) {
         try {
-            return NodeExit.lastError(new LogTail(log()).lastLines(position))
-                    .map(text -> text.replace(directory + "/", ""));
+            return new LogTail(log()).lastLines(position);
         } catch (IOException e) {
-            return Optional.empty();
+            return List.of();
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,5 +76,20 @@ class NodeExitTest {
     void theStatusesOfTheJvmAndItsLauncherMeanNothingForAnotherProgram() {
         assertThat(NodeExit.causeOf(OptionalInt.of(3), false)).isEmpty();
         assertThat(NodeExit.causeOf(OptionalInt.of(85), false)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | ERROR Exiting; java.nio.file.FileSystemException: /data/0.log: Too many open files
+            true  | ERROR Exiting; java.lang.RuntimeException; Caused by: java.io.IOException: No file descriptors available
+            true  | ERROR Exiting; java.lang.OutOfMemoryError: unable to create native thread: possibly out of memory
+            true  | ERROR Error while rolling; java.io.IOException: Too many open files; ERROR Shutdown broker because
+            true  | panic: open /data/0.log: too many open files
+            false | ERROR Error while rolling; java.io.IOException: Input/output error; ERROR Shutdown broker because
+            false | ERROR Error while accepting; java.io.IOException: Too many open files; ERROR Exiting; a.StateException
+            """)
+    void theLastExceptionShowsALimitOfTheMachine(boolean limit, String log) {
+        assertThat(NodeExit.causeOf(List.of(log.split("; "))))
+                .isEqualTo(limit ? Optional.of(ExitCause.RESOURCE_LIMIT) : Optional.empty());
     }
 }

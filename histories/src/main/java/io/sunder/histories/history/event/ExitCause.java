@@ -10,6 +10,8 @@ public enum ExitCause {
     /** SIGKILL, SIGTERM or a similar signal that Sunder did not send. The kernel's OOM killer sends SIGKILL. */
     SIGNAL("another program or the kernel terminated it with a signal"),
     OUT_OF_MEMORY("it ran out of memory; raise heap-mb under jvm in the scenario"),
+    /** The node's last exception shows that the operating system refused a file descriptor, a thread or a mapping. */
+    RESOURCE_LIMIT("it had reached the machine's limit of open files, threads or memory mappings; see ulimit -a"),
     DISK_FULL("its disk was full"),
     ADDRESS_IN_USE("another process had bound one of its addresses"),
     RUNTIME("its launcher or the container engine failed"),
