@@ -1,7 +1,13 @@
 package io.sunder.histories.check;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.sunder.histories.verdict.AnomalyKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -69,5 +75,49 @@ class FatalErrorsTest extends HistoryCases {
         expectViolations(1, AnomalyKind.FATAL_ERROR, RUN + unexpected + injected);
         expectViolations(1, AnomalyKind.FATAL_ERROR, RUN + "nemesis: cut f begin client>1\n" + unexpected);
         expectViolations(1, AnomalyKind.FATAL_ERROR, RUN + injected + error("c", "", "poll", "NullPointer"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | client>1 | ''           | "created":0,
+            1 | client>1 | ''           | "created":6,
+            1 | client>1 | ''           | ''
+            1 | 2>1      | group        | "created":0,
+            0 | 2>1      | transactions | "created":0,
+            0 | 2>1      | share-group  | "created":0,
+            1 | 2>1      | transactions | "created":6,
+            """)
+    void aHealedFaultExcusesOnlyTheClientsThatItCanHaveReached(
+            int violations, String link, String usage, String created) {
+        String error = error("c", usage, "poll", "IllegalState").replace("{", "{" + created);
+
+        expectViolations(violations, AnomalyKind.FATAL_ERROR, RUN + healedError(link) + error);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c, 0", "d, 1"})
+    void aClientIsAtLeastAsOldAsItsFirstInvocation(String clientId, long violations, @TempDir Path directory)
+            throws IOException {
+        String history = """
+                {'index':0,'process':1,'type':'invoke','f':'poll','value':[['poll']],'client-id':'%s'}
+                {'index':1,'process':'nemesis','type':'info','f':'error','value':{'id':'f','phase':'begin','effects':{'injected-error':['client>1']}}}
+                {'index':2,'process':'nemesis','type':'info','f':'error','value':{'id':'f','phase':'end','witness':'1 request'}}
+                {'index':3,'process':'observer','type':'info','f':'client-error','value':{'client':'c','usage':[],'call':'poll','exception':['IllegalStateException'],'text':''}}
+                """.formatted(clientId).replace('\'', '"');
+        Path file = Files.writeString(directory.resolve("history.jsonl"), history);
+
+        assertEquals(violations, HistoryCheck.check(file).count(AnomalyKind.FATAL_ERROR));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"poll, 0", "send, 1"})
+    void corruptedRecordsExcuseOnlyAPoll(String call, int violations) {
+        String corrupted = "nemesis: corrupt f begin 1\nnemesis: corrupt f end 1\n";
+
+        expectViolations(violations, AnomalyKind.FATAL_ERROR, RUN + corrupted + error("c", "", call, "Kafka"));
+    }
+
+    private static String healedError(String link) {
+        return "nemesis: error f begin %s effects injected-error=%<s\nnemesis: error f end %<s\n".formatted(link);
     }
 }

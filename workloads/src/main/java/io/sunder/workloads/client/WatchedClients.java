@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -59,26 +61,27 @@ final class WatchedClients implements KafkaClients {
 
     @Override
     public ProducerClient producer(Map<String, Object> properties) {
-        return watched(ProducerClient.class, kafka.producer(properties), properties);
+        return watched(ProducerClient.class, () -> kafka.producer(properties), properties);
     }
 
     @Override
     public ConsumerClient consumer(Map<String, Object> properties) {
-        return watched(ConsumerClient.class, kafka.consumer(properties), properties);
+        return watched(ConsumerClient.class, () -> kafka.consumer(properties), properties);
     }
 
     @Override
     @SuppressWarnings("unchecked") // the proxy has the type of its client
     public ShareConsumer<byte[], byte[]> shareConsumer(Map<String, Object> properties) {
-        return watched(ShareConsumer.class, kafka.shareConsumer(properties), properties);
+        return watched(ShareConsumer.class, () -> kafka.shareConsumer(properties), properties);
     }
 
     @Override
     public ClientPair transactor(Map<String, Object> producer, Map<String, Object> consumer) {
+        long createdEvent = recording.history().nextIndex();
         ClientPair pair = kafka.transactor(producer, consumer);
         return new ClientPair(
-                watched(ProducerClient.class, pair.producer(), producer),
-                watched(ConsumerClient.class, pair.consumer(), consumer));
+                watched(ProducerClient.class, pair.producer(), producer, createdEvent),
+                watched(ConsumerClient.class, pair.consumer(), consumer, createdEvent));
     }
 
     @Override
@@ -86,16 +89,25 @@ final class WatchedClients implements KafkaClients {
         return kafka.finalReader(properties);
     }
 
-    private <T> T watched(Class<T> type, T client, Map<String, Object> properties) {
-        return type.cast(Proxy.newProxyInstance(
-                WatchedClients.class.getClassLoader(), new Class<?>[] {type}, new Watcher(client, properties)));
+    /** A client may connect before its constructor returns. */
+    private <T> T watched(Class<T> type, Supplier<T> constructor, Map<String, Object> properties) {
+        long createdEvent = recording.history().nextIndex();
+        return watched(type, constructor.get(), properties, createdEvent);
     }
 
-    private static List<Usage> usage(Map<String, Object> properties) {
+    private <T> T watched(Class<T> type, T client, Map<String, Object> properties, long createdEvent) {
+        return type.cast(Proxy.newProxyInstance(
+                WatchedClients.class.getClassLoader(),
+                new Class<?>[] {type},
+                new Watcher(client, properties, createdEvent)));
+    }
+
+    private static List<Usage> usage(Object client, Map<String, Object> properties) {
         return Stream.of(Usage.values())
                 .filter(usage -> switch (usage) {
                     case TRANSACTIONS -> properties.containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
                     case GROUP -> properties.containsKey(ConsumerConfig.GROUP_ID_CONFIG);
+                    case SHARE_GROUP -> client instanceof ShareConsumer;
                     case STATIC_MEMBERSHIP -> properties.containsKey(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
                     case NO_OFFSET_RESET ->
                         String.valueOf(properties.get(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG))
@@ -119,14 +131,16 @@ final class WatchedClients implements KafkaClients {
     private final class Watcher implements InvocationHandler {
         private final Object client;
         private final Map<String, Object> properties;
+        private final long createdEvent;
         private final Set<String> recorded = ConcurrentHashMap.newKeySet();
 
         /** Kafka promises nothing about a client that is being closed, or whose poll has failed fatally. */
         private volatile boolean ended;
 
-        Watcher(Object client, Map<String, Object> properties) {
+        Watcher(Object client, Map<String, Object> properties, long createdEvent) {
             this.client = client;
             this.properties = properties;
+            this.createdEvent = createdEvent;
         }
 
         @Override
@@ -170,7 +184,8 @@ final class WatchedClients implements KafkaClients {
             }
             ClientError event = new ClientError(
                     String.valueOf(properties.get(CommonClientConfigs.CLIENT_ID_CONFIG)),
-                    usage(properties),
+                    usage(client, properties),
+                    OptionalLong.of(createdEvent),
                     call,
                     classes,
                     origin(error),

@@ -4,7 +4,9 @@ import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.event.ClientError;
+import io.sunder.histories.history.event.ClientError.Usage;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -26,7 +28,6 @@ public final class FatalErrors {
     public static void check(RunEvidence run, Report report) {
         HistoryIndex history = run.history();
         Map<Long, ClientError> errors = history.cluster().clientErrors();
-        long falseResponsesFromEvent = falseResponsesFromEvent(history);
         Set<String> rejected = errors.values().stream()
                 .filter(PermittedError.REJECTED_RECORD::matches)
                 .map(ClientError::client)
@@ -35,8 +36,8 @@ public final class FatalErrors {
         Map<String, List<Map.Entry<Long, ClientError>>> byCause = new LinkedHashMap<>();
         errors.forEach((event, error) -> {
             boolean inRejectedBatch = rejected.contains(error.client()) && PermittedError.isUnspecific(error);
-            boolean misled = event > falseResponsesFromEvent
-                    && PermittedError.FALSE_RESPONSE.stream().anyMatch(error.exception()::contains);
+            boolean misled = PermittedError.FALSE_RESPONSE.stream().anyMatch(error.exception()::contains)
+                    && mayHaveBeenMisled(history, error, event);
             if (!misled && !inRejectedBatch && PermittedError.ALL.stream().noneMatch(row -> row.matches(error))) {
                 byCause.computeIfAbsent(error.cause(), cause -> new ArrayList<>())
                         .add(Map.entry(event, error));
@@ -59,12 +60,23 @@ public final class FatalErrors {
         });
     }
 
-    /** Returns the event from which a client may receive what no correct broker would send. */
-    private static long falseResponsesFromEvent(HistoryIndex history) {
+    /**
+     * Returns whether a client may have received what no correct broker would send. An injected error can affect a
+     * client until it is replaced. Corrupted records stay in the log, so any later poll may fetch them.
+     */
+    private static boolean mayHaveBeenMisled(HistoryIndex history, ClientError error, long event) {
+        long createdEvent = error.created().orElse(history.clients().firstEvent(error.client(), event));
         return history.faults().all().stream()
-                .filter(fault -> fault.effects().any(Effect.INJECTED_ERROR, Effect.CORRUPTION))
-                .mapToLong(fault -> fault.beginIndex())
-                .min()
-                .orElse(Long.MAX_VALUE);
+                .filter(fault -> fault.tookEffect() && fault.beginIndex() < event)
+                .anyMatch(fault -> (createdEvent <= fault.endEventOrNever() && injectsErrorsInto(fault, error))
+                        || (fault.effects().any(Effect.CORRUPTION)
+                                && error.call().equals("poll")));
+    }
+
+    /** A broker relays the errors of another broker only as a client of the transaction or the share coordinator. */
+    private static boolean injectsErrorsInto(RecordedFault fault, ClientError error) {
+        return error.usage().contains(Usage.TRANSACTIONS) || error.usage().contains(Usage.SHARE_GROUP)
+                ? fault.effects().any(Effect.INJECTED_ERROR)
+                : fault.effects().onClientLink(Effect.INJECTED_ERROR);
     }
 }

@@ -263,7 +263,12 @@ public final class FaultEffects {
 
     /** Returns whether a partition effect applies to anything other than links between two nodes. */
     public boolean partitionsClients() {
-        return affected.getOrDefault(Effect.PARTITION, List.of()).stream()
+        return onClientLink(Effect.PARTITION);
+    }
+
+    /** Returns whether an effect on links applies to anything other than links between two nodes. */
+    public boolean onClientLink(Effect effect) {
+        return affected.getOrDefault(effect, List.of()).stream()
                 .anyMatch(link -> !LINK.matcher(link).matches());
     }
 

@@ -21,6 +21,8 @@ public final class ClientNames {
     /** Lets all processes of a client share one string. */
     private final Map<String, String> byClientId = new HashMap<>();
 
+    private final Map<String, Long> firstEvents = new HashMap<>();
+
     /** Returns the name for a client id, such as {@code producer-1} for {@code sunder-producer-1}. */
     public static String ofClientId(String clientId) {
         return clientId.startsWith(OWN_PREFIX) ? clientId.substring(OWN_PREFIX.length()) : clientId;
@@ -30,9 +32,15 @@ public final class ClientNames {
     public void invoked(Event event) {
         if (!event.clientId().isEmpty()) {
             String name = byClientId.computeIfAbsent(event.clientId(), ClientNames::ofClientId);
+            firstEvents.putIfAbsent(name, event.index());
             byProcess.put(event.process(), name);
             byProducer.put(event.producer(), name);
         }
+    }
+
+    /** Returns the index of the first invocation with a client id, or {@code otherwise} if there is none. */
+    public long firstEvent(String clientId, long otherwise) {
+        return firstEvents.getOrDefault(ofClientId(clientId), otherwise);
     }
 
     /** Returns the name of a process that sends, or runs transactions. */
