@@ -19,15 +19,15 @@ inputs:
   budget:
     description: Time after which no new run starts. The default is 2h.
   baseline:
-    description: File of known findings, or kafka, or none. The default is sunder-baseline.yaml if it exists, otherwise kafka.
+    description: File of known findings, or kafka, or none. The default is sunder-baseline.yaml if it exists, otherwise none.
   arguments:
     description: Additional arguments for the command, separated by spaces
   unknown:
-    description: How the job treats an unknown verdict, either fail or warn. A pending comparison with the reference is always a warning.
+    description: How the job treats an unknown verdict, either fail or warn. A pending comparison with the reference is always a warning, unless it is that of a loss.
     default: fail
 outputs:
   exit-code:
-    description: 0 as expected, 1 a new finding or another unexpected verdict, 2 unknown or pending, 254 invalid input, 255 Sunder failed
+    description: 0 as expected, 1 a new finding, a pending loss or another unexpected verdict, 2 unknown or pending, 254 invalid input, 255 Sunder failed
     value: ${{ steps.sunder.outputs.code }}
 runs:
   using: composite
@@ -113,7 +113,7 @@ runs:
         fi
         case $CODE in
           0) ;;
-          1) echo "::error title=Unexpected verdict::A run has a new finding, or lacks an expected one. See summary.html in the artifact." ;;
+          1) echo "::error title=Unexpected verdict::A run has a finding that you have not accepted, or lacks an expected one. See summary.html in the artifact." ;;
           2) echo "::warning title=Unknown verdict::No run failed, but a verdict is unknown or the budget was too short."
              [ "$UNKNOWN" != warn ] || CODE=0 ;;
           *) echo "::error title=Sunder failed::Exit code $CODE is an error, not a verdict. See the log." ;;

@@ -28,7 +28,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      # Known findings do not fail the job: those of your sunder-baseline.yaml or, without one, those of Kafka's releases.
+      # Every finding fails the job, also a known bug of Kafka, unless your sunder-baseline.yaml accepts it.
       - uses: ./sunder-source/docs/ci
         with:
           scenarios: scenarios # files or directories; the job fails if there is no scenario

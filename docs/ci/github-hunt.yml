@@ -28,11 +28,13 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      # Known findings do not fail the job: those of your sunder-baseline.yaml or, without one, those of Kafka's releases.
       - uses: ./sunder-source/docs/ci
         with:
           command: hunt
           runtime: simulation
+          # This accepts the frequent bugs of Kafka's releases, some of which lose records. To use your own
+          # sunder-baseline.yaml instead, delete the line, and write "include: kafka" in that file.
+          baseline: kafka
           # A release, such as kafka:4.3.1. For your own build, unpack it before this step, write kafka-home:DIR, and
           # add the release on which it is based, as in "reference: kafka:4.4.0".
           target: kafka

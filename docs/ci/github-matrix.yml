@@ -10,8 +10,6 @@ env:
   # Set these two as variables of the repository, or write them here.
   SUNDER_REPOSITORY: ${{ vars.SUNDER_REPOSITORY }} # OWNER/NAME of Sunder's repository, or of your copy of it
   SUNDER_REF: ${{ vars.SUNDER_REF }} # a tag or a commit
-  # Known findings do not fail the job. Write sunder-baseline.yaml once your repository has that file.
-  BASELINE: kafka
   # Add --target to test every scenario on one build. For a hunt, see docs/reference/campaigns.md.
   WORK: run scenarios/ --trust --seeds ${{ github.run_number }}001..${{ github.run_number }}100
 jobs:
@@ -49,7 +47,7 @@ jobs:
       # Exit codes 1 and 2 are reported by the merge job, so that this job succeeds and saves its cache.
       - run: |
           # shellcheck disable=SC2086 # the command is split on purpose
-          sunder-source/sunder $WORK --budget 2h --baseline "$BASELINE" --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" || [ $? -le 2 ]
+          sunder-source/sunder $WORK --budget 2h --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" || [ $? -le 2 ]
       - uses: actions/upload-artifact@v6
         if: always()
         with:
@@ -73,8 +71,9 @@ jobs:
         with: {distribution: temurin, java-version: 25, cache: maven}
       - uses: actions/download-artifact@v7
         with: {pattern: "shard-*", path: shards, merge-multiple: true}
-      # A pending comparison with the reference is only a warning. The next night continues it.
-      - run: sunder-source/sunder merge shards/* --folder merged --baseline "$BASELINE" || grep -qx pending merged/outcome.txt
+      # Every finding fails the job, also a known bug of Kafka, unless your sunder-baseline.yaml accepts it.
+      # A pending comparison with the reference is only a warning, unless it is that of a loss. The next night continues it.
+      - run: sunder-source/sunder merge shards/* --folder merged || grep -qx pending merged/outcome.txt
       - uses: actions/upload-artifact@v6
         if: always()
         with: {name: merged, path: merged, overwrite: true}

@@ -6,7 +6,7 @@ variables:
   SUNDER_FOLDER: sunder-source
 
 sunder-scenarios:
-  # The service needs a privileged runner. If the runner mounts the engine's socket, delete the service and the last two
+  # The service needs a privileged runner. If the runner mounts the engine's socket, delete the service and the last three
   # variables. With neither, also delete SUNDER_RUNTIME: the nodes then run as processes.
   services: [docker:dind]
   variables:
@@ -15,6 +15,8 @@ sunder-scenarios:
     SUNDER_RUNTIME: docker
     DOCKER_HOST: tcp://docker:2375
     DOCKER_TLS_CERTDIR: ""
+    # Consent to ports without authentication on all addresses of the service. Only this job should reach its network.
+    TESTCONTAINERS_HOST_OVERRIDE: docker
   image:
     name: $SUNDER_JOB_IMAGE
     entrypoint: [""]
@@ -40,7 +42,8 @@ sunder-scenarios:
       "$SUNDER_FOLDER/docs/ci/nightly" run ${SUNDER_ARGUMENTS:-} || code=$?
       if [ "$code" = 2 ] && grep -qsx pending sunder-results/*/outcome.txt; then code=3; fi
       exit "$code"
-  # A pending comparison with the reference is a warning. Everything else fails the job, also an unknown verdict.
+  # A pending comparison with the reference is a warning, unless it is that of a loss. Everything else fails the job,
+  # also an unknown verdict.
   allow_failure:
     exit_codes: [3]
   cache:

@@ -7,11 +7,14 @@ variables:
 
 sunder-hunt:
   variables:
-    # You can also set SUNDER_BUDGET, SUNDER_BASELINE and SUNDER_ARGUMENTS.
+    # You can also set SUNDER_BUDGET and SUNDER_ARGUMENTS.
     # A release, such as kafka:4.3.1. For your own build, unpack it in before_script, write kafka-home:DIR, and set
     # SUNDER_REFERENCE to the release on which it is based.
     SUNDER_TARGET: kafka
     SUNDER_RUNTIME: simulation
+    # This accepts the frequent bugs of Kafka's releases, some of which lose records. To use your own
+    # sunder-baseline.yaml instead, delete the line, and write "include: kafka" in that file.
+    SUNDER_BASELINE: kafka
   image:
     name: $SUNDER_JOB_IMAGE
     entrypoint: [""]
@@ -34,7 +37,8 @@ sunder-hunt:
       "$SUNDER_FOLDER/docs/ci/nightly" hunt ${SUNDER_ARGUMENTS:-} || code=$?
       if [ "$code" = 2 ] && grep -qsx pending sunder-results/*/outcome.txt; then code=3; fi
       exit "$code"
-  # A pending comparison with the reference is a warning. Everything else fails the job, also an unknown verdict.
+  # A pending comparison with the reference is a warning, unless it is that of a loss. Everything else fails the job,
+  # also an unknown verdict.
   allow_failure:
     exit_codes: [3]
   cache:

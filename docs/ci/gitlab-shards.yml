@@ -6,8 +6,6 @@ variables:
   SUNDER_FOLDER: sunder-source
   # Add --target to test every scenario on one build. For a hunt, see docs/reference/campaigns.md.
   WORK: run scenarios/ --trust --seeds ${CI_PIPELINE_IID}001..${CI_PIPELINE_IID}100
-  # Known findings do not fail the job. Write sunder-baseline.yaml once your repository has that file.
-  SUNDER_BASELINE: kafka
 
 .sunder-sharded:
   image:
@@ -43,7 +41,7 @@ sunder-shard:
     # Seeds derive from the pipeline's number, because shards that start around midnight could see different dates.
     # Exit codes 1 and 2 are reported by the merge job.
     - >-
-      "$SUNDER_FOLDER/sunder" $WORK --budget 2h --baseline "$SUNDER_BASELINE"
+      "$SUNDER_FOLDER/sunder" $WORK --budget 2h
       --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL" --folder "shards/$CI_NODE_INDEX" || [ $? -le 2 ]
   artifacts:
     when: always
@@ -56,12 +54,14 @@ sunder-merge:
       when: always
   needs: [sunder-shard]
   script:
+    # Every finding fails the job, also a known bug of Kafka, unless your sunder-baseline.yaml accepts it.
     - |
       code=0
-      "$SUNDER_FOLDER/sunder" merge shards/* --folder merged --baseline "$SUNDER_BASELINE" || code=$?
+      "$SUNDER_FOLDER/sunder" merge shards/* --folder merged || code=$?
       if [ "$code" = 2 ] && grep -qsx pending merged/outcome.txt; then code=3; fi
       exit "$code"
-  # A pending comparison with the reference is a warning. Everything else fails the job, also an unknown verdict.
+  # A pending comparison with the reference is a warning, unless it is that of a loss. Everything else fails the job,
+  # also an unknown verdict.
   allow_failure:
     exit_codes: [3]
   artifacts:

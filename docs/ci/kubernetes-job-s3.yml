@@ -5,7 +5,7 @@
 #   kubectl create secret generic sunder-s3 --from-literal=PLACE=my-bucket/tonight --from-literal=RCLONE_S3_PROVIDER=AWS \
 #     --from-literal=RCLONE_S3_ACCESS_KEY_ID=... --from-literal=RCLONE_S3_SECRET_ACCESS_KEY=...
 # A completed Job means only that all results were uploaded. To get the verdict, run:
-#   rclone copy :s3:my-bucket/tonight shards && sunder merge shards/* --baseline kafka
+#   rclone copy :s3:my-bucket/tonight shards && sunder merge shards/*
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -34,7 +34,7 @@ spec:
           args:
             - |
               shard=$((JOB_COMPLETION_INDEX + 1))
-              sunder $WORK --baseline kafka --shard "$shard/$SHARDS" --folder "/results/$shard"
+              sunder $WORK --shard "$shard/$SHARDS" --folder "/results/$shard"
               code=$?
               # Upload any results that exist, especially those of a failure.
               test "$code" -le 2 || test -f "/results/$shard/results.jsonl" || exit "$code"

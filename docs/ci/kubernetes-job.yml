@@ -41,7 +41,7 @@ spec:
           args:
             - |
               shard=$((JOB_COMPLETION_INDEX + 1))
-              exec sunder $WORK --baseline kafka --shard "$shard/$SHARDS" --folder "/results/shards/$shard"
+              exec sunder $WORK --shard "$shard/$SHARDS" --folder "/results/shards/$shard"
           env:
             - name: SHARDS
               value: "10"

@@ -1,4 +1,5 @@
 # Merges the results of kubernetes-job.yml and logs the summary. The Job fails unless the entire campaign or hunt passed.
+# Every finding fails it, also a known bug of Kafka. To accept some, add --baseline with a file on the volume.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -13,7 +14,7 @@ spec:
       containers:
         - name: sunder
           image: sunder/sunder:local # replace with the name in your registry
-          command: [sh, -c, exec sunder merge /results/shards/* --baseline kafka --folder /results/merged]
+          command: [sh, -c, exec sunder merge /results/shards/* --folder /results/merged]
           volumeMounts: [{name: results, mountPath: /results}]
       volumes:
         - name: results

@@ -10,6 +10,7 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.summary.CampaignHtml;
 import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.campaign.summary.FindingSummary;
 import io.sunder.harness.campaign.summary.GitHubNotes;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.NextCommands;
@@ -202,6 +203,12 @@ public final class CampaignOutput implements ResultListener {
             summary.add(Rank.IMPORTANT, "reference", "also has " + String.join("; ", inherited));
         }
         summary.addPath("report", NextCommands.relative(directory.resolve(CampaignHtml.FILE)));
+        FindingSummary.unacceptedBugs(unexpected).entrySet().stream()
+                .limit(MAX_LISTED_RUNS)
+                .forEach(bug -> summary.addNext(
+                        NextCommands.command(
+                                "baseline add " + NextCommands.word(bug.getValue()) + " --ticket " + bug.getKey()),
+                        "accept this known bug of Kafka"));
         summary.addNext(NextCommands.command("report open " + NextCommands.word(directory)), "the HTML report");
         unexpected.stream()
                 .filter(result -> result.status() == RunSummary.Status.INVALID)

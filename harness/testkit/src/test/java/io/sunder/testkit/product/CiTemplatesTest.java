@@ -47,6 +47,7 @@ class CiTemplatesTest {
                 .matches("/?scenarios/?");
         assertThat(run.hasMatchedOption("--target")).isFalse();
         assertThat(run.hasMatchedOption("--shard")).isTrue();
+        assertThat(merging.hasMatchedOption("--baseline")).isFalse();
         assertThat(merging.matchedPositional(0).originalStringValues())
                 .containsExactly(run.matchedOption("--folder")
                         .originalStringValues()
@@ -64,13 +65,16 @@ class CiTemplatesTest {
                 "kubernetes-job.yml",
                 "kubernetes-job-s3.yml"
             })
-    void aTemplateForScenariosDoesNotHunt(String file) throws IOException {
-        assertThat(text("docs/ci/" + file)).contains("scenarios").doesNotContain("hunt");
+    void aTemplateForScenariosNeitherHuntsNorAcceptsAFinding(String file) throws IOException {
+        assertThat(text("docs/ci/" + file))
+                .contains("scenarios")
+                .doesNotContain("hunt")
+                .doesNotContainIgnoringCase("baseline");
     }
 
     /** Parses the first such command of a template, with the value 1 for each variable. */
     private static ParseResult parse(String command, String template) {
-        Matcher work = Pattern.compile("WORK(?: value)?: (.*?) (?:resources|jobs|SUNDER_BASELINE):")
+        Matcher work = Pattern.compile("WORK(?: value)?: (.*?) (?:resources|jobs|\\.sunder-sharded):")
                 .matcher(template);
         String script = work.find() ? template.replace("$WORK", work.group(1)) : template;
         script = script.replaceAll("\\$\\{+[^}]*}+", "1");

@@ -36,7 +36,6 @@ public final class BaselineFile {
 
     private static final String HEADING = """
             # Known findings: Sunder lists them, but they do not fail a job. Add one with 'sunder baseline add RUN --ticket ID'.
-            include: kafka # the known bugs of the releases of Apache Kafka
             findings:
             """;
     private static final Pattern FIRST_ITEM = Pattern.compile("(?m)^( *)- ");
@@ -47,7 +46,8 @@ public final class BaselineFile {
         return parse(file.toString(), text(file));
     }
 
-    private static String text(Path file) {
+    /** Returns the text of a file, or throws a {@link ScenarioException} if it cannot be read. */
+    public static String text(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {
@@ -153,8 +153,7 @@ public final class BaselineFile {
     }
 
     /**
-     * Returns the text of a file with more entries at its end, and with its comments unchanged. A new file includes the
-     * shipped baseline.
+     * Returns the text of a file, which need not exist, with more entries at its end and with its comments unchanged.
      *
      * @throws ScenarioException if the file or an entry is invalid, or the file does not end with its list of findings
      */
@@ -180,7 +179,7 @@ public final class BaselineFile {
     }
 
     /** Returns an entry as an item of a YAML list. */
-    public static String format(BaselineEntry entry) {
+    static String format(BaselineEntry entry) {
         StringBuilder text = new StringBuilder("- ticket: " + scalar(entry.ticket()) + "\n");
         if (!entry.about().isEmpty()) {
             text.append("  about: " + scalar(entry.about()) + "\n");

@@ -125,6 +125,11 @@ final class CauseSummary {
         return shown.violations.map(ViolationGroup::signature);
     }
 
+    /** Returns the ticket of the known bug that Sunder has recognized in the {@link #example}. */
+    Optional<String> bug() {
+        return signature().flatMap(found -> found.bugs().stream().findFirst());
+    }
+
     private long runs() {
         return sightings.stream().map(sighting -> sighting.run.key()).distinct().count();
     }

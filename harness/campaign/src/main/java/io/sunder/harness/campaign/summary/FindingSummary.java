@@ -5,9 +5,12 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.summary.CauseSummary.Group;
 import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.histories.verdict.Printable;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -66,22 +69,38 @@ public record FindingSummary(List<FindingSection> sections) {
                 .toList());
     }
 
-    /** Names the known bugs that new findings resemble, and the command that accepts the worst of the others. */
+    /**
+     * Names the known bugs that new findings resemble. Gives the command that accepts each recognized bug, and the
+     * worst of the other findings.
+     */
     private static Stream<String> advice(List<CauseSummary> causes, Baseline baseline) {
-        List<String> resemblances = new ArrayList<>();
-        List<String> commands = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
+        List<String> others = new ArrayList<>();
         for (CauseSummary cause : causes) {
-            RunSummary run = cause.example();
             if (cause.group() == Group.NEW) {
+                RunSummary run = cause.example();
                 baseline.resemblance(cause.signature().orElseThrow(), run.key().scenario(), run.provenance())
-                        .ifPresentOrElse(
-                                text -> resemblances.add(cause.name() + " " + text),
-                                () -> run.directory()
-                                        .ifPresent(directory -> commands.add("to accept a finding: sunder baseline add "
-                                                + HtmlTemplates.shellWord(directory.path()) + " --ticket ID")));
+                        .ifPresent(text -> lines.add(cause.name() + " " + text));
+                run.directory()
+                        .ifPresent(directory -> (cause.bug().isPresent() ? lines : others)
+                                .add("to accept "
+                                        + cause.bug().map("only "::concat).orElse("a finding")
+                                        + ": sunder baseline add " + HtmlTemplates.shellWord(directory.path())
+                                        + " --ticket " + cause.bug().orElse("ID")));
             }
         }
-        return Stream.concat(resemblances.stream(), commands.stream().limit(1));
+        return Stream.concat(lines.stream(), others.stream().limit(1));
+    }
+
+    /** Returns a saved run for each recognized bug that nothing has accepted, by its ticket and the worst first. */
+    public static Map<String, Path> unacceptedBugs(List<RunSummary> results) {
+        Map<String, Path> runs = new LinkedHashMap<>();
+        for (CauseSummary cause : CauseSummary.of(results)) {
+            if (cause.group() == Group.NEW) {
+                cause.bug().ifPresent(bug -> cause.example().directory().ifPresent(run -> runs.put(bug, run.path())));
+            }
+        }
+        return runs;
     }
 
     private static Stream<String> triageCost(List<RunSummary> results) {

@@ -22,8 +22,8 @@ import io.sunder.histories.verdict.Printable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -154,9 +154,8 @@ public final class BaselineCommand implements Runnable {
         @Override
         public Integer call() {
             ExaminedRun examined = run.examine();
-            // A new file includes the shipped baseline.
             List<ViolationGroup> selected =
-                    examined.against(Files.exists(file) ? Baseline.read(file) : Baseline.kafka()).stream()
+                    examined.against(Files.exists(file) ? Baseline.read(file) : Baseline.NONE).stream()
                             .filter(group -> anomalies.isEmpty()
                                     || anomalies.stream()
                                             .anyMatch(chosen -> chosen.includes(
@@ -170,32 +169,52 @@ public final class BaselineCommand implements Runnable {
             selected.forEach(group -> group.ticket()
                     .ifPresent(known ->
                             System.out.println(Printable.line(group.describe() + " already matches " + known))));
-            List<ViolationGroup> fresh = ofOneTicket(
-                    selected.stream().filter(group -> !group.isKnown()).toList());
+            List<ViolationGroup> fresh = ofOneBug(selected);
             List<BaselineEntry> entries = BaselineEntry.of(ticket, about, fresh, examined.scenario, tested);
             entries.forEach(this::checkBreadth);
-            if (!entries.isEmpty() || !Files.exists(file)) {
-                RunDirectory.write(file, BaselineFile.withEntries(file, entries));
+            if (entries.isEmpty()) {
+                System.out.println("nothing was added to " + file);
+            } else {
+                append(entries);
             }
-            System.out.println(entries.isEmpty() ? "nothing was added to " + file : "added to " + file + ":");
-            entries.forEach(entry -> System.out.print(BaselineFile.format(entry)));
             return ExitCode.VALID;
         }
 
-        /** Beside a finding that Sunder does not recognize, a recognized bug is another bug, with another ticket. */
-        private static List<ViolationGroup> ofOneTicket(List<ViolationGroup> fresh) {
-            Map<Boolean, List<ViolationGroup>> byRecognition = fresh.stream()
-                    .collect(Collectors.partitioningBy(
-                            group -> !group.signature().bugs().isEmpty()));
-            List<ViolationGroup> unrecognized = byRecognition.getOrDefault(false, List.of());
-            if (unrecognized.isEmpty()) {
-                return fresh;
+        /** Writes the entries, and prints every line that the file gains. */
+        private void append(List<BaselineEntry> entries) {
+            long oldLines = Files.exists(file)
+                    ? BaselineFile.text(file).stripTrailing().lines().count()
+                    : 0;
+            String text = BaselineFile.withEntries(file, entries);
+            RunDirectory.write(file, text);
+            System.out.println("added to " + file + ":");
+            text.lines().skip(oldLines).forEach(System.out::println);
+        }
+
+        /**
+         * Returns the new findings of one bug, so that two bugs do not share a ticket: of the recognized bug that the
+         * ticket names, or else those that Sunder does not recognize, or else of the first recognized bug.
+         */
+        private List<ViolationGroup> ofOneBug(List<ViolationGroup> groups) {
+            List<ViolationGroup> fresh =
+                    groups.stream().filter(group -> !group.isKnown()).toList();
+            boolean isRecognized =
+                    groups.stream().anyMatch(group -> group.signature().bugs().contains(ticket));
+            List<String> first = fresh.stream()
+                    .map(group -> group.signature().bugs())
+                    .min(Comparator.comparingInt(List::size))
+                    .orElse(List.of());
+            List<ViolationGroup> chosen = new ArrayList<>();
+            for (ViolationGroup group : fresh) {
+                List<String> bugs = group.signature().bugs();
+                if (isRecognized ? bugs.contains(ticket) : bugs.equals(first)) {
+                    chosen.add(group);
+                } else {
+                    System.out.println(Printable.line(group.describe() + " was left out, because it is another bug;"
+                            + " to add it too, run this command again with its ticket"));
+                }
             }
-            for (ViolationGroup group : byRecognition.getOrDefault(true, List.of())) {
-                System.out.println(Printable.line(group.describe() + " was left out, because it is a recognized bug of"
-                        + " Kafka; to add it too, run this command again with its ticket"));
-            }
-            return unrecognized;
+            return chosen;
         }
 
         private void checkBreadth(BaselineEntry entry) {

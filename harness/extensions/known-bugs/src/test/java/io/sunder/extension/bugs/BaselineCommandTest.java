@@ -22,6 +22,7 @@ import io.sunder.harness.scenario.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +77,21 @@ class BaselineCommandTest {
     }
 
     @Test
+    void aRecognizedBugFailsWithTheCommandThatAcceptsItAndNothingElse() throws IOException {
+        night(result(2, new SyntheticRun(SyntheticRun.KAFKA_15591), ExpectedVerdict.VALID)
+                .withRunPath(folder.resolve("run2").toString()));
+
+        sunder(CAMPAIGN).expect(ExitCode.INVALID, "to accept only KAFKA-15591", "run2 --ticket KAFKA-15591");
+        assertThat(folder.resolve("night/summary.html")).content().contains("--ticket KAFKA-15591");
+        assertThat(folder.resolve("night/junit.xml")).content().contains("--ticket KAFKA-15591");
+
+        Invocation add = sunder("baseline add ~run2 --ticket KAFKA-15591 --file ~known.yaml");
+        assertThat(add.output()).contains(Files.readString(folder.resolve("known.yaml")));
+        assertThat(Baseline.read(folder.resolve("known.yaml")).entries()).hasSize(1);
+        sunder(CAMPAIGN + " --baseline ~known.yaml").expect(ExitCode.VALID, "matches KAFKA-15591");
+    }
+
+    @Test
     void aNewCauseBesideAKnownOneFailsUntilItIsAdded() throws IOException {
         night(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW));
 
@@ -90,6 +106,7 @@ class BaselineCommandTest {
                 .contains("failures=\"1\"", "new: 1 duplicate in orders-0");
 
         String add = "baseline add ~run2 --ticket OURS-1 --file ~known.yaml --force";
+        sunder("baseline add ~run2 --ticket KAFKA-15591 --file ~known.yaml").expect(ExitCode.VALID, "was left out");
         sunder(add).expect(ExitCode.VALID, "already matches KAFKA-15591", "scenario: synthetic", "kafka: [4.4.0]");
         String written = Files.readString(folder.resolve("known.yaml"));
         sunder(add).expect(ExitCode.VALID, "nothing was added");
@@ -123,13 +140,15 @@ class BaselineCommandTest {
     }
 
     @Test
-    void aKnownBugInAnotherVersionIsNew() {
+    void aKnownBugInAnotherVersionIsNew() throws IOException {
         night(new SyntheticRun(SyntheticRun.KAFKA_15591).version("4.5.0"));
 
         sunder(CAMPAIGN + " --baseline kafka")
                 .expect(ExitCode.INVALID, "has the signature of KAFKA-15591, which is known only for kafka ..4.4.0");
         sunder("baseline add ~run2 --ticket OURS-3 --file ~known.yaml")
                 .expect(ExitCode.VALID, "bug: KAFKA-15591", "kafka: [4.5.0]");
+        sunder(CAMPAIGN + " --baseline ~known.yaml").expect(ExitCode.INVALID, "matches OURS-3", "seed 1");
+        Files.writeString(folder.resolve("known.yaml"), "include: kafka\n", StandardOpenOption.APPEND);
         sunder(CAMPAIGN + " --baseline ~known.yaml").expect(ExitCode.VALID, "matches OURS-3");
     }
 
