@@ -59,17 +59,14 @@ public final class DockerDaemon {
     private final String version;
     private final String host;
     private final String bindAddress;
-    private final boolean tls;
     private final long lowSpaceBytes;
 
     /**
      * Wraps a connected client. Errors mention the daemon's disk if it has less than {@code lowSpaceBytes} free.
      *
      * @param host the host of mapped ports, according to Testcontainers
-     * @param tls whether the connection to the daemon is protected
      */
-    DockerDaemon(DockerClient client, String version, String host, boolean tls, long lowSpaceBytes) {
-        this.tls = tls;
+    DockerDaemon(DockerClient client, String version, String host, long lowSpaceBytes) {
         this.client = client;
         this.version = version;
         this.lowSpaceBytes = lowSpaceBytes;
@@ -99,10 +96,8 @@ public final class DockerDaemon {
         }
         Version version = client.versionCmd().exec();
         requireApi(String.valueOf(version.getApiVersion()), String.valueOf(version.getVersion()));
-        boolean tls = transport.getSslConfig() != null
-                || "https".equals(transport.getDockerHost().getScheme());
         String host = local ? LOOPBACK : factory.dockerHostIpAddress();
-        return new DockerDaemon(client, describe(version), host, tls, LOW_SPACE_BYTES);
+        return new DockerDaemon(client, describe(version), host, LOW_SPACE_BYTES);
     }
 
     private static TransportConfig locate(DockerClientFactory factory) {
@@ -213,14 +208,9 @@ public final class DockerDaemon {
         return bindAddress.equals(ALL_ADDRESSES);
     }
 
-    /**
-     * Throws {@link ClusterException} if open ports would expose a remote host that TLS otherwise protects, unless the
-     * user has named it. A daemon without TLS already grants more to anyone who can reach it.
-     */
+    /** Throws {@link ClusterException} if ports would open on all addresses, unless the user has named the host. */
     void requireConsentToPublish(Map<String, String> environment) {
-        if (tls
-                && publishesOnAllAddresses()
-                && environment.getOrDefault(HOST_OVERRIDE, "").isEmpty()) {
+        if (publishesOnAllAddresses() && environment.getOrDefault(HOST_OVERRIDE, "").isBlank()) {
             throw new ClusterException("the Docker daemon is on " + host
                     + ", where a run must open ports without authentication on all addresses; if you trust that"
                     + " network, set " + HOST_OVERRIDE + "=" + host);

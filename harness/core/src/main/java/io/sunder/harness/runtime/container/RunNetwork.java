@@ -41,6 +41,8 @@ public final class RunNetwork implements AutoCloseable {
      * retries if another run takes the subnet in between.
      */
     public static RunNetwork create(DockerDaemon daemon) {
+        // Every container that publishes a port is on such a network.
+        daemon.requireConsentToPublish(System.getenv());
         Leftovers.remove(daemon, Leftovers.MIN_AGE);
         String name = RunContainer.newName();
         for (int attempt = 1; ; attempt++) {

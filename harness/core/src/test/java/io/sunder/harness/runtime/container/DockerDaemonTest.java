@@ -29,21 +29,18 @@ class DockerDaemonTest {
             172.17.0.1 | {"SecurityOptions":["name=rootless"]} | 0.0.0.0
             docker     | {}                                    | 0.0.0.0
             """)
-    void publishesPortsNoMoreWidelyThanNecessary(String host, String info, String bound) throws IOException {
+    void publishesPortsNoMoreWidelyThanNecessaryAndOnAllAddressesOnlyWithConsent(String host, String info, String bound) throws IOException {
         try (FakeDaemon fake = engine(info)) {
-            assertEquals(bound, fake.daemon(host, false, 0).bindAddress());
-        }
-    }
+            DockerDaemon daemon = fake.daemon(host, 0);
+            assertEquals(bound, daemon.bindAddress());
 
-    @Test
-    void aProtectedRemoteHostNeedsConsent() throws IOException {
-        try (FakeDaemon fake = engine("{}")) {
-            fake.daemon("localhost", true, 0).requireConsentToPublish(Map.of());
-            fake.daemon("build-7", false, 0).requireConsentToPublish(Map.of());
-            DockerDaemon remote = fake.daemon("build-7", true, 0);
-            remote.requireConsentToPublish(Map.of(DockerDaemon.HOST_OVERRIDE, "build-7"));
-            var refused = assertThrows(ClusterException.class, () -> remote.requireConsentToPublish(Map.of()));
-            assertTrue(refused.getMessage().endsWith("set TESTCONTAINERS_HOST_OVERRIDE=build-7"), refused.getMessage());
+            daemon.requireConsentToPublish(Map.of(DockerDaemon.HOST_OVERRIDE, host));
+            if (bound.equals("0.0.0.0")) {
+                var refused = assertThrows(ClusterException.class, () -> daemon.requireConsentToPublish(Map.of()));
+                assertTrue(refused.getMessage().endsWith("set TESTCONTAINERS_HOST_OVERRIDE=" + host));
+            } else {
+                daemon.requireConsentToPublish(Map.of());
+            }
         }
     }
 

@@ -39,11 +39,11 @@ public final class FakeDaemon implements AutoCloseable {
     }
 
     public DockerDaemon daemon(long lowSpaceBytes) {
-        return daemon("localhost", false, lowSpaceBytes);
+        return daemon("localhost", lowSpaceBytes);
     }
 
-    DockerDaemon daemon(String host, boolean tls, long lowSpaceBytes) {
-        return new DockerDaemon(client, "Docker 29 (API 1.52)", host, tls, lowSpaceBytes);
+    DockerDaemon daemon(String host, long lowSpaceBytes) {
+        return new DockerDaemon(client, "Docker 29 (API 1.52)", host, lowSpaceBytes);
     }
 
     private static void respond(HttpExchange exchange, Reply reply) throws IOException {
