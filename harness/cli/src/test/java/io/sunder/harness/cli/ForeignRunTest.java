@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.io.files.FolderKind;
+import io.sunder.harness.io.files.Ownership;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.histories.history.Compression;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +15,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,6 +146,9 @@ class ForeignRunTest {
         Files.writeString(run.resolve("schedule.yaml"), "name: harmless\ntarget: target-broker\nrun: {}\n");
         Path victim = Files.createDirectory(folder.resolve("victim"));
         Path link = run.resolve("shrink-durability" + name);
+        if (!name.isEmpty()) {
+            Ownership.claim(run.resolve("shrink-durability"), FolderKind.SHRINK, List.of());
+        }
         Files.createDirectories(link.getParent());
         Files.createSymbolicLink(link, name.contains(".") ? victim.resolve("profile") : victim);
         assertEquals(ExitCode.USAGE, sunder("shrink ~run --runtime process --budget 0s"), output);

@@ -3,6 +3,7 @@ package io.sunder.harness.runner;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.io.files.AtomicFile;
+import io.sunder.harness.io.files.Ownership;
 import io.sunder.harness.report.ReportPreparation;
 import io.sunder.harness.report.RunReport;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -20,7 +21,19 @@ import java.util.Optional;
 
 /** Locates and writes the HTML report of a history, which may or may not be in a run directory. */
 public final class ReportFile {
+    /** The start of a report, in every release. */
+    private static final String SIGNATURE = "(?s)\\A<!DOCTYPE html>.{0,200}content=\"default-src 'none'; style-src"
+            + " 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:";
+
     private ReportFile() {}
+
+    /** Returns a default path of a report, or throws a usage error if another file than a report is there. */
+    public static Path requireOwn(Path report) {
+        if (!report.endsWith("report.html") || !Ownership.isRun(report.resolveSibling(""))) {
+            Ownership.requireOwn(report, SIGNATURE, "name another file with 'sunder report -o'");
+        }
+        return report;
+    }
 
     /** Returns the run directory that contains a history, if any. */
     private static Optional<RunDirectory> runOf(Path history) {
@@ -37,7 +50,7 @@ public final class ReportFile {
     /** Returns the existing report of a run. Any other history may have changed, so its report is written again. */
     public static Path upToDate(Path history) {
         Path report = of(history);
-        return Files.exists(report) && runOf(history).isPresent() ? report : write(history, report);
+        return Files.exists(report) && runOf(history).isPresent() ? report : write(history, requireOwn(report));
     }
 
     /** Checks a history, writes its report, and returns the report's path. */
@@ -98,7 +111,7 @@ public final class ReportFile {
             BrokerLogs logs,
             Path report) {
         return RunException.wrapIo(report + " cannot be written", () -> {
-            if (Files.exists(report) && (!Files.isRegularFile(report) || Files.isSameFile(report, history))) {
+            if (Files.exists(report) && !Files.isRegularFile(report)) {
                 throw new HistoryException(
                         report.toString(), 0, "cannot be replaced by the report; choose another file with -o");
             }

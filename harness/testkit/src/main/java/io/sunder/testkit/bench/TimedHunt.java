@@ -9,7 +9,8 @@ import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.JsonFile;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.io.files.DirectoryTree;
+import io.sunder.harness.io.files.FolderKind;
+import io.sunder.harness.io.files.Ownership;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.Scenario;
@@ -19,7 +20,6 @@ import io.sunder.testkit.defect.Attribution;
 import io.sunder.testkit.mutant.Mutant;
 import io.sunder.testkit.mutant.MutatedKafka;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -103,8 +103,7 @@ final class TimedHunt {
 
     /** Runs the hunt from its start, and saves its outcome unless it is stopped. */
     Outcome run(OngoingRuns runs) throws IOException, InterruptedException {
-        DirectoryTree.delete(settings.directory());
-        Files.createDirectories(settings.directory());
+        Ownership.clear(settings.directory(), FolderKind.HUNT);
         Optional<Outcome> hit = Optional.empty();
         while (hit.isEmpty() && !exceedsBudget(spent) && !runs.isStopped()) {
             huntUntilSuspect(runs);

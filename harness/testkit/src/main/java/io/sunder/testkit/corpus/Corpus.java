@@ -6,6 +6,8 @@ import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.files.DirectoryTree;
+import io.sunder.harness.io.files.FolderKind;
+import io.sunder.harness.io.files.Ownership;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runner.OngoingRuns;
@@ -38,6 +40,7 @@ public final class Corpus {
      */
     public void save(List<CorpusEntry> entries, boolean fresh, int jobs, OngoingRuns runs, ResultListener listener)
             throws InterruptedException {
+        Ownership.claim(directory, FolderKind.SAVED_RUNS, List.of());
         Map<Boolean, List<PlannedRun>> byParallel = entries.stream()
                 .map(one -> one.plan(directory))
                 .filter(planned -> fresh || !isSaved(planned))

@@ -67,7 +67,9 @@ public final class JobFile {
     }
 
     public void clear() {
-        RunException.wrapIo(file + " cannot be deleted", () -> Files.deleteIfExists(file));
+        if (exists()) {
+            RunException.wrapIo(file + " cannot be deleted", () -> Files.deleteIfExists(file));
+        }
     }
 
     /** Returns one line for each way in which jobs differ from the earlier ones of the same names, with those names. */

@@ -4,13 +4,17 @@ import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.error.UsageException;
+import io.sunder.histories.convert.FileKind;
 import io.sunder.histories.convert.HistoryExport;
 import io.sunder.histories.convert.HistoryExport.ExportFormat;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.Printable;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,7 +59,10 @@ public final class ExportCommand implements Runnable {
 
     @Override
     public void run() {
-        HistorySource source = StoreOption.source(store.history(history));
+        Path input = store.history(history);
+        OutputFile.requireReplaceable(
+                output.file, List.of(input), trace ? Set.of() : Set.of(FileKind.HISTORY, FileKind.CSV));
+        HistorySource source = StoreOption.source(input);
         ExportFormat format = requestedFormat.orElseGet(() -> ExportFormat.of(output.file));
         if (trace) {
             exportTrace(source, format);

@@ -1,24 +1,29 @@
 package io.sunder.harness.cli.history;
 
+import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.runner.ReportFile;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * One history that the arguments of a command name.
  *
  * @param origin the file or directory that the user named, or the first of them; {@code -} for standard input
+ * @param files the files that are read, including an archive that contains the others
  * @param arguments the shell words that name this history again; empty if it came from a stream
  * @param source imports the history if necessary, or throws {@code HistoryException}; it has the user's requirements
  * @param temporary whether the history's file is deleted when the command ends
  */
-record HistoryInput(Path origin, Optional<String> arguments, Supplier<HistorySource> source, boolean temporary) {
+record HistoryInput(
+        Path origin, List<Path> files, Optional<String> arguments, Supplier<HistorySource> source, boolean temporary) {
     HistoryInput requiring(Requirements more) {
-        return new HistoryInput(origin, arguments, () -> source.get().requiring(more), temporary);
+        return new HistoryInput(origin, files, arguments, () -> source.get().requiring(more), temporary);
     }
 
     /** Returns a source that has a file, for a command that reads its history several times. */
@@ -28,6 +33,8 @@ record HistoryInput(Path origin, Optional<String> arguments, Supplier<HistorySou
 
     /** Writes the HTML report, by default into the run or beside the origin, and returns its path. */
     Path report(List<Path> brokerLogs, Optional<Path> output) {
+        List<Path> inputs = Stream.concat(files.stream(), brokerLogs.stream()).toList();
+        output.ifPresent(file -> OutputFile.requireReplaceable(file, inputs, Set.of()));
         HistorySource history = inFile();
         Path named = arguments.isPresent() ? origin.toAbsolutePath().normalize() : Path.of("history");
         Path beside = temporary ? named : history.file().orElseThrow();
@@ -36,6 +43,6 @@ record HistoryInput(Path origin, Optional<String> arguments, Supplier<HistorySou
                 ? ReportFile.of(beside)
                 : Path.of(beside + ".require.html");
         Optional<String> subject = Optional.of(arguments.orElse("-")).filter(words -> temporary);
-        return ReportFile.write(history, subject, brokerLogs, output.orElse(usual));
+        return ReportFile.write(history, subject, brokerLogs, output.orElseGet(() -> ReportFile.requireOwn(usual)));
     }
 }

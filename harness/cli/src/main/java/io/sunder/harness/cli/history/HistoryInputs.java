@@ -112,6 +112,8 @@ final class HistoryInputs {
                     + (sources.count() > 1 ? " (" + sources.count() + " files)" : "");
             return HistorySource.of(file).named(name, name).requiring(required);
         };
-        return new HistoryInput(origin, Optional.of(words).filter(any -> !streamed), source, true);
+        List<Path> files = Stream.concat(logs.stream().flatMap(log -> log.files().stream()), values.all().stream())
+                .toList();
+        return new HistoryInput(origin, files, Optional.of(words).filter(any -> !streamed), source, true);
     }
 }

@@ -4,6 +4,7 @@ import io.sunder.harness.cli.option.Converters.NameValue;
 import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.error.UsageException;
+import io.sunder.histories.convert.FileKind;
 import io.sunder.histories.convert.HistoryImport;
 import io.sunder.histories.convert.ImportFormats;
 import io.sunder.histories.convert.ImportResult;
@@ -11,6 +12,8 @@ import io.sunder.histories.history.ContractJson;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -71,6 +74,8 @@ public final class ImportCommand implements Runnable {
         }
         lists.validate(files.stream());
         OutputFile.requireJsonLinesName(output);
+        OutputFile.requireReplaceable(
+                output, Stream.concat(files.stream(), lists.all().stream()).toList(), Set.of(FileKind.HISTORY));
         ObjectNode contractFields = UsageException.wrapInvalid(() -> ContractJson.parseFields(NameValue.map(contract)));
         write(lists.with(files.stream().map(StoreOption::source).toList()), contractFields, output);
     }

@@ -80,7 +80,8 @@ final class InputFiles {
         Supplier<HistorySource> failure = () -> {
             throw new HistoryException(file, 0, reason);
         };
-        found.add(new InputFile(FileKind.UNKNOWN, new HistoryInput(file, Optional.empty(), failure, false)));
+        found.add(new InputFile(
+                FileKind.UNKNOWN, new HistoryInput(file, List.of(file), Optional.empty(), failure, false)));
     }
 
     /** Returns a source that has a file, and copies a stream for that. */
@@ -134,7 +135,9 @@ final class InputFiles {
 
     private void add(FileKind kind, HistorySource source, String words) {
         Optional<String> arguments = Optional.of(words).filter(any -> !streamed);
-        found.add(new InputFile(kind, new HistoryInput(origin, arguments, () -> source, temporary || streamed)));
+        List<Path> files =
+                Stream.concat(Stream.of(origin), source.file().stream()).toList();
+        found.add(new InputFile(kind, new HistoryInput(origin, files, arguments, () -> source, temporary || streamed)));
     }
 
     /** Buffers only the start of a stream, because a history can have any size. */

@@ -3,7 +3,6 @@ package io.sunder.harness.cli.history;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.StandardOutput;
-import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.io.console.Console;
@@ -20,6 +19,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,13 +89,12 @@ public final class ReportCommand implements Callable<Integer> {
     }
 
     private int reportLogs(List<Path> files) {
-        Path target = output.orElse(Path.of("broker-logs.html"));
         if (!inputs.requirements.requirements().equals(Requirements.DEFAULT)) {
             throw new UsageException("--require, --contract and --allow-missing-evidence need a history, but "
                     + files.get(0) + " is a broker's log");
-        } else if (Files.isRegularFile(target) && files.stream().anyMatch(file -> isSameFile(file, target))) {
-            throw new UsageException(target + " is one of the logs; choose another file with -o");
         }
+        output.ifPresent(file -> OutputFile.requireReplaceable(file, files, Set.of()));
+        Path target = output.orElseGet(() -> ReportFile.requireOwn(Path.of("broker-logs.html")));
         BrokerLogs read = BrokerLogs.read(
                 files.stream().map(HistorySource::of).toList(), Optional.empty(), ZoneId.systemDefault());
         Path report = ReportFile.write(read, target);
@@ -115,9 +114,5 @@ public final class ReportCommand implements Callable<Integer> {
             console.verbatim(console.render(summary));
         }
         return ExitCode.UNKNOWN;
-    }
-
-    private static boolean isSameFile(Path log, Path existing) {
-        return RunException.wrapIo(log + " cannot be read", () -> Files.exists(log) && Files.isSameFile(log, existing));
     }
 }

@@ -5,6 +5,7 @@ import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.error.UsageException;
+import io.sunder.histories.convert.FileKind;
 import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.explain.Slicer.HistorySlice;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,7 +67,9 @@ final class SliceCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         FindingChoice choice = choice();
         OutputFile.requireJsonLinesName(output.file);
-        HistorySource history = inputs.resolveOne(names).inFile();
+        HistoryInput input = inputs.resolveOne(names);
+        OutputFile.requireReplaceable(output.file, input.files(), Set.of(FileKind.HISTORY));
+        HistorySource history = input.inFile();
         Path directory = Files.createTempDirectory("sunder-slice");
         Path slice = directory.resolve(isStandard() ? "slice.jsonl" : String.valueOf(output.file.getFileName()));
         try {

@@ -1,10 +1,15 @@
 package io.sunder.harness.cli.option;
 
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.incident.BrokerLogs;
+import io.sunder.harness.io.files.Ownership;
+import io.sunder.histories.convert.FileKind;
 import io.sunder.histories.convert.HistoryExport.ExportFormat;
 import io.sunder.histories.history.Compression;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.trace.TraceFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,6 +21,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Collection;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
 
 /**
@@ -23,6 +32,8 @@ import org.apache.commons.io.function.IOConsumer;
  */
 public final class OutputFile {
     public static final Path STANDARD = Path.of("-");
+
+    private static final Pattern LOG_NAME = Pattern.compile(".*\\.log");
 
     private OutputFile() {}
 
@@ -39,6 +50,33 @@ public final class OutputFile {
             content.accept(text);
             text.close(); // writes the compressor's trailer
         });
+    }
+
+    /**
+     * Throws a {@link UsageException} if {@link Ownership} protects an output, or if it has what the command could only
+     * read. The latter stops {@code import -o *.log}, in which the shell makes the first log the output.
+     *
+     * @param inputs the files that the command reads; the traces beside them count too
+     * @param written the kinds of file that the command can write
+     */
+    public static void requireReplaceable(Path file, Collection<Path> inputs, Set<FileKind> written) {
+        if (file.equals(STANDARD)) {
+            return;
+        }
+        Stream<Path> traces = inputs.stream()
+                .flatMap(input -> TraceFile.names(String.valueOf(input.getFileName())).stream()
+                        .map(input::resolveSibling));
+        Ownership.requireOutput(file, Stream.concat(inputs.stream(), traces).toList());
+        if (Files.isRegularFile(file) && file.toFile().length() > 0) {
+            FileKind kind = FileKind.of(() -> HistorySource.of(file));
+            boolean isEvidence = kind == FileKind.UNKNOWN
+                    ? LOG_NAME.matcher(file.toString()).matches() || BrokerLogs.isLog(HistorySource.of(file))
+                    : !written.contains(kind);
+            if (isEvidence) {
+                throw new UsageException(file + " has a log, a history or an archive, which the output would replace;"
+                        + " choose another file with -o, or delete this one first");
+            }
+        }
     }
 
     /** Throws a {@link UsageException} if the name of a file that will hold JSON Lines promises another format. */

@@ -162,6 +162,7 @@ public final class InitCommand implements Runnable {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new UsageException(file + " already exists; name a new file");
         }
+        SchemasCommand.requireOwn(file.resolveSibling(SchemasCommand.SCENARIO));
         if (application) {
             BundledExtensions.require(Term.OPTION, "--application");
         }

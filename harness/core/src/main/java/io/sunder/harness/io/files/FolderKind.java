@@ -12,9 +12,10 @@ public enum FolderKind {
     CAMPAIGN("run", Entries.CAMPAIGN),
     HUNT("hunt", Entries.CAMPAIGN + "|coverage|coverage\\.exec|changed-lines\\.json"),
     MERGE("merge", "(?!lock$).*"),
-    SHRINK("shrink", Entries.JOB + "|scenario\\.yaml|summary\\.md|history\\.jsonl|\\.seal"),
+    SHRINK("shrink", Entries.JOB + "|other|scenario\\.yaml|summary\\.md|history\\.jsonl|\\.seal"),
     ASSESSMENT("assess", "runs|scenarios|assessment\\.json|junit\\.xml|summary\\.html"),
-    CRASH_POINTS("crash-points", Entries.JOB + "|summary\\.json|junit\\.xml|window-\\d+\\.yaml|\\.seal");
+    CRASH_POINTS("crash-points", Entries.JOB + "|summary\\.json|junit\\.xml|window-\\d+\\.yaml|\\.seal"),
+    SAVED_RUNS("selftest save", ".*");
 
     private static final String SHARD = "\\A\\{\"shard\":\\{\"number\":\\d+,\"count\":\\d+},\"plan\":.*\"hunted\":";
     private static final String RESULT = "\\A\\{\"scenario\":\"[^\"]*\",\"seed\":-?\\d+,\"status\":";
@@ -53,6 +54,9 @@ public enum FolderKind {
             case ASSESSMENT ->
                 (has(folder, "assessment.json", "\"sunder-assessment/") || Files.exists(folder.resolve("lock")))
                         && hasOnlyGeneratedScenarios(folder.resolve("scenarios"));
+            case SAVED_RUNS ->
+                Ownership.entries(folder).stream()
+                        .anyMatch(run -> Ownership.isRun(run) && Files.exists(run.resolve("complete")));
             case CRASH_POINTS -> folder.endsWith(command) && isOfJob(folder);
         };
     }

@@ -76,6 +76,16 @@ public final class Ownership {
         });
     }
 
+    /** {@linkplain #claim Claims} a folder, and deletes what the command has written there. */
+    public static void clear(Path folder, FolderKind kind) throws IOException {
+        claim(folder, kind, List.of());
+        for (Path entry : entries(folder)) {
+            if (kind.writes(entry) && !entry.endsWith(MARKER)) {
+                DirectoryTree.delete(entry);
+            }
+        }
+    }
+
     /** A nightly job continues its trend by copying that file into a new folder. */
     private static boolean isTrend(Path entry) throws IOException {
         return entry.endsWith("nights.json") && contains(entry, "\\A\\{\"earlier\":\\[.*],\"own\":\\[");

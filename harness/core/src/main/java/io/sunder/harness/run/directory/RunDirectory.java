@@ -25,6 +25,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotLinkException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
@@ -89,10 +90,16 @@ public final class RunDirectory {
         }
     }
 
-    /** Replaces a link atomically. Synchronized because all threads of a process use the same temporary name. */
+    /**
+     * Replaces a link atomically, unless the user has something else of that name. Synchronized because all threads of
+     * a process use the same temporary name.
+     */
     private static synchronized void link(Path link, Path target) throws IOException {
-        Path fresh = link.resolveSibling(
-                link.getFileName() + "." + ProcessHandle.current().pid());
+        if (isForeign(link)) {
+            return;
+        }
+        Path fresh =
+                link.resolveSibling("." + LATEST + "." + ProcessHandle.current().pid() + ".unfinished");
         try {
             Files.deleteIfExists(fresh);
             Files.createSymbolicLink(fresh, target);
@@ -100,6 +107,17 @@ public final class RunDirectory {
         } catch (UnsupportedOperationException e) {
             // The file system has no symbolic links, and the run does not need them.
             return;
+        }
+    }
+
+    /** Returns whether something exists that is not a link to a run. */
+    private static boolean isForeign(Path link) throws IOException {
+        try {
+            return !isName(fileName(Files.readSymbolicLink(link)));
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (NotLinkException e) {
+            return true;
         }
     }
 
@@ -161,7 +179,7 @@ public final class RunDirectory {
                 linked = newest;
                 newest = newest(directory);
             }
-            if (newest.isEmpty()) {
+            if (newest.isEmpty() && !isForeign(latest)) {
                 Files.deleteIfExists(latest);
             }
         } catch (NoSuchFileException e) {
@@ -204,7 +222,9 @@ public final class RunDirectory {
      */
     private static synchronized void removeEmpty(Path directory) {
         try {
-            Files.deleteIfExists(directory);
+            if (!Files.isSymbolicLink(directory)) {
+                Files.deleteIfExists(directory);
+            }
         } catch (DirectoryNotEmptyException e) {
             // The scenario has other runs, or one is starting.
             return;

@@ -210,7 +210,8 @@ public final class DockerDaemon {
 
     /** Throws {@link ClusterException} if ports would open on all addresses, unless the user has named the host. */
     void requireConsentToPublish(Map<String, String> environment) {
-        if (publishesOnAllAddresses() && environment.getOrDefault(HOST_OVERRIDE, "").isBlank()) {
+        if (publishesOnAllAddresses()
+                && environment.getOrDefault(HOST_OVERRIDE, "").isBlank()) {
             throw new ClusterException("the Docker daemon is on " + host
                     + ", where a run must open ports without authentication on all addresses; if you trust that"
                     + " network, set " + HOST_OVERRIDE + "=" + host);

@@ -29,7 +29,8 @@ class DockerDaemonTest {
             172.17.0.1 | {"SecurityOptions":["name=rootless"]} | 0.0.0.0
             docker     | {}                                    | 0.0.0.0
             """)
-    void publishesPortsNoMoreWidelyThanNecessaryAndOnAllAddressesOnlyWithConsent(String host, String info, String bound) throws IOException {
+    void publishesPortsNoMoreWidelyThanNecessaryAndOnAllAddressesOnlyWithConsent(String host, String info, String bound)
+            throws IOException {
         try (FakeDaemon fake = engine(info)) {
             DockerDaemon daemon = fake.daemon(host, 0);
             assertEquals(bound, daemon.bindAddress());
