@@ -98,7 +98,7 @@ final class GuaranteeTable {
         return Findings.mergeRoles(all.stream()
                 .filter(found -> found.role() != Role.CONSEQUENCE
                         || found.anomalyClass().compareTo(worstCause) > 0
-                        || !found.onlyRequired().isEmpty()
+                        || found.anomalyClass() != found.classByContract()
                         || requirements.has(found.kind().guarantee()))
                 .toList());
     }

@@ -1,7 +1,6 @@
 package io.sunder.histories.explain;
 
 import io.sunder.histories.explain.Explanation.TimelineEntry;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.RecordValue;
@@ -132,10 +131,9 @@ public record Explanation(
         AnomalyExample example = finding.example();
         String name = finding.kind().json() + " (" + finding.anomalyClass().json() + ")";
         line(text, "  " + name + ": " + example.explanation());
-        String permission = finding.anomalyClass() == AnomalyClass.VIOLATION
-                ? "it violates a required guarantee, although the contract allows it: "
-                : "allowed: ";
-        example.clause().filter(printed::add).ifPresent(clause -> line(text, "      " + permission + clause));
+        example.describeClause(finding.anomalyClass())
+                .filter(printed::add)
+                .ifPresent(clause -> line(text, "      " + clause));
         String context = String.join("; ", example.context());
         if (!context.isEmpty() && printed.add(context)) {
             line(text, "      context: " + context);

@@ -29,6 +29,8 @@ import java.util.stream.Stream;
  * @param examples the first anomalies, up to the requested limit ({@link #DEFAULT_EXAMPLES} by default)
  * @param extents all anomalies, grouped by partition and cause; empty for notes
  * @param onlyRequired the part of {@code byPartition} that the contract allows, and that only the requirements forbid
+ * @param classByContract the class that the most severe of these anomalies has if only the contract is required
+ * @param grounds the distinct grounds of the excuses of all anomalies, not only of the examples
  */
 public record Findings(
         AnomalyKind kind,
@@ -40,7 +42,9 @@ public record Findings(
         long contextSampleSize,
         List<AnomalyExample> examples,
         List<Extent> extents,
-        Map<String, Long> onlyRequired) {
+        Map<String, Long> onlyRequired,
+        AnomalyClass classByContract,
+        List<Grounds> grounds) {
     /**
      * Broken invariants come first, by time, since the others may follow from them. Then by kind, most severe first.
      */
@@ -86,7 +90,7 @@ public record Findings(
      * @param explanation a one-sentence description of the anomaly
      * @param clause the contract clause that allows the anomaly, or the reason why it is only a note; empty for a
      *     violation, unless only the requirements forbid it
-     * @param grounds the setting or the fault that allows the anomaly, in a few words such as {@code acks=1}
+     * @param grounds the setting or the fault that allows the anomaly, or the evidence that is missing to decide that
      * @param context a description of each fault and election that occurred near the anomaly
      * @param step the messages of the protocol trace that prove a broken invariant; empty for other anomalies
      */
@@ -97,12 +101,21 @@ public record Findings(
             List<Long> events,
             String explanation,
             Optional<String> clause,
-            Optional<String> grounds,
+            Optional<Grounds> grounds,
             List<String> context,
             Optional<FaultyStep> step) {
         public AnomalyExample {
             events = List.copyOf(events);
             context = List.copyOf(context);
+        }
+
+        /** Returns the {@link #clause} after a few words that say what it means for an anomaly of a class. */
+        public Optional<String> describeClause(AnomalyClass anomalyClass) {
+            boolean violation = anomalyClass == AnomalyClass.VIOLATION;
+            if (grounds.filter(known -> !known.isPermitted()).isPresent()) {
+                return clause.map(text -> (violation ? "the blame is open: " : "undecided: ") + text);
+            }
+            return clause.map(text -> (violation ? "the contract allows it: " : "allowed: ") + text);
         }
     }
 
@@ -139,14 +152,10 @@ public record Findings(
         examples = List.copyOf(examples);
         extents = List.copyOf(extents);
         onlyRequired = Collections.unmodifiableMap(new TreeMap<>(onlyRequired));
+        grounds = List.copyOf(grounds);
         if (examples.size() > count) {
             throw new IllegalArgumentException(examples.size() + " examples of " + count + " findings");
         }
-    }
-
-    /** Returns the class that the most severe of these anomalies has if only the contract is required. */
-    public AnomalyClass classByContract() {
-        return !onlyRequired.isEmpty() && onlyRequired.equals(byPartition) ? AnomalyClass.ALLOWED : anomalyClass;
     }
 
     /**
@@ -166,7 +175,18 @@ public record Findings(
     public Findings limited(int maxExamples) {
         List<AnomalyExample> first = examples.subList(0, Math.min(maxExamples, examples.size()));
         return new Findings(
-                kind, anomalyClass, role, count, byPartition, context, contextSampleSize, first, extents, onlyRequired);
+                kind,
+                anomalyClass,
+                role,
+                count,
+                byPartition,
+                context,
+                contextSampleSize,
+                first,
+                extents,
+                onlyRequired,
+                classByContract,
+                grounds);
     }
 
     /**
@@ -194,7 +214,13 @@ public record Findings(
                         same.stream().mapToLong(Findings::contextSampleSize).sum(),
                         same.stream().flatMap(found -> found.examples.stream()).toList(),
                         same.stream().flatMap(found -> found.extents.stream()).toList(),
-                        sum(same, Findings::onlyRequired)))
+                        sum(same, Findings::onlyRequired),
+                        Collections.max(
+                                same.stream().map(Findings::classByContract).toList()),
+                        same.stream()
+                                .flatMap(found -> found.grounds.stream())
+                                .distinct()
+                                .toList()))
                 .sorted(REPORT_ORDER)
                 .toList();
     }

@@ -206,10 +206,11 @@ public final class GuaranteeText {
     }
 
     /** Returns the settings and faults that permit some findings. */
-    static List<String> permissions(List<Findings> allowed) {
+    private static List<String> permissions(List<Findings> allowed) {
         return allowed.stream()
-                .flatMap(found -> found.examples().stream())
-                .flatMap(example -> example.grounds().stream())
+                .flatMap(found -> found.grounds().stream())
+                .map(grounds -> grounds.text()
+                        + grounds.remedy().map(", without "::concat).orElse(""))
                 .distinct()
                 .toList();
     }

@@ -5,6 +5,8 @@ import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +14,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says who must act on a violation: the user, whose settings allow it, or the developers of the broker. */
+/**
+ * Says who must act on a violation: the user, whose settings or faults allow it, or the developers of the broker. The
+ * evidence may leave that open.
+ */
 final class Responsibility {
     private static final Set<Guarantee> BY_DEFAULT = Set.of(Guarantee.DURABILITY, Guarantee.MONOTONIC_READS);
 
@@ -20,24 +25,53 @@ final class Responsibility {
 
     /** See {@link Verdict#responsibility}. */
     static Optional<String> of(Verdict verdict) {
-        List<String> permissions = GuaranteeText.permissions(verdict.breaches().stream()
-                .filter(found -> !found.onlyRequired().isEmpty())
-                .toList());
+        List<Grounds> grounds = verdict.breaches().stream()
+                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                .flatMap(found -> found.grounds().stream())
+                .distinct()
+                .toList();
         List<AnomalyKind> forbidden = verdict.breaches().stream()
                 .filter(found -> found.classByContract() == AnomalyClass.VIOLATION)
                 .map(Findings::kind)
                 .toList();
-        String allowedBy = String.join("; ", permissions);
         if (forbidden.stream().map(AnomalyKind::guarantee).anyMatch(BY_DEFAULT::contains)) {
-            return Optional.of(brokenPromise(verdict)
-                    + (permissions.isEmpty() ? "" : "; only a part is allowed, by " + allowedBy));
+            String allowedBy = texts(grounds.stream().filter(Grounds::isPermitted));
+            return Optional.of(
+                    brokenPromise(verdict) + (allowedBy.isEmpty() ? "" : "; only a part is allowed, by " + allowedBy));
         }
-        if (permissions.isEmpty()) {
+        if (grounds.isEmpty()) {
             return Optional.empty();
         }
         String others = forbidden.stream().map(AnomalyKind::json).collect(Collectors.joining(", "));
-        return Optional.of(
-                "Your settings allow this: " + allowedBy + (others.isEmpty() ? "" : "; they do not allow " + others));
+        return Optional.of(grounds.stream()
+                        .sorted(Comparator.comparing(Grounds::kind))
+                        .collect(Collectors.groupingBy(Grounds::kind, LinkedHashMap::new, Collectors.toList()))
+                        .values()
+                        .stream()
+                        .map(Responsibility::sentence)
+                        .collect(Collectors.joining(". "))
+                + (others.isEmpty() ? "" : "; nothing allows " + others));
+    }
+
+    /** Describes some grounds of one kind. */
+    private static String sentence(List<Grounds> same) {
+        String texts = texts(same.stream());
+        String remedy = same.stream()
+                .flatMap(grounds -> grounds.remedy().stream())
+                .distinct()
+                .collect(Collectors.joining(", and "));
+        return switch (same.get(0).kind()) {
+                    case SETTING -> "Your settings allow this: " + texts;
+                    case TOO_FEW_COPIES -> "Your settings keep too few copies to survive this fault: " + texts;
+                    case FAULT -> "An injected fault allows this: " + texts;
+                    case PROTOCOL -> "Kafka's protocol allows this: " + texts;
+                    case BLAME_OPEN -> "The blame is open: " + same.get(0).text();
+                }
+                + (remedy.isEmpty() ? "" : "; the records would have survived with " + remedy);
+    }
+
+    private static String texts(Stream<Grounds> grounds) {
+        return grounds.map(Grounds::text).distinct().collect(Collectors.joining("; "));
     }
 
     /**

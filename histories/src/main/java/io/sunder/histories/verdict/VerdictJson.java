@@ -182,6 +182,10 @@ public final class VerdictJson {
         if (!findings.onlyRequired().isEmpty()) {
             numbers(node.putObject("only-required"), findings.onlyRequired());
         }
+        if (findings.anomalyClass() == AnomalyKind.AnomalyClass.VIOLATION
+                && !findings.grounds().stream().allMatch(Grounds::isPermitted)) {
+            node.put("blame-open", true);
+        }
         numbers(node.putObject(findings.kind().concernsNode() ? "by-node" : "by-key"), findings.byPartition());
         if (!findings.context().isEmpty()) {
             numbers(node.putObject("around"), findings.context());

@@ -166,9 +166,7 @@ public final class VerdictText {
                     + paint(colour(found.anomalyClass()), found.anomalyClass().json()) + "  "
                     + found.kind().description());
             extents(verdict, found);
-            found.examples().stream()
-                    .limit(examples)
-                    .forEach(example -> example(example, found.anomalyClass() == AnomalyClass.VIOLATION));
+            found.examples().stream().limit(examples).forEach(example -> example(example, found.anomalyClass()));
             if (found.omitted(examples) > 0) {
                 line("      ... and " + grouped(found.omitted(examples)) + " more; 'sunder check --limit 0' shows all");
                 distribution(found);
@@ -219,11 +217,10 @@ public final class VerdictText {
                 + more;
     }
 
-    private void example(AnomalyExample example, boolean violation) {
+    private void example(AnomalyExample example, AnomalyClass anomalyClass) {
         String events = example.events().stream().map(String::valueOf).collect(Collectors.joining(", "));
         line("    - " + example.explanation() + " [events " + events + "]");
-        example.clause()
-                .ifPresent(clause -> line("      " + (violation ? "the contract allows it: " : "allowed: ") + clause));
+        example.describeClause(anomalyClass).ifPresent(clause -> line("      " + clause));
         if (!example.context().isEmpty() && printedContexts.add(example.context())) {
             appendEscaped(paint(FAINT, "      context: " + String.join("; ", example.context())));
         }

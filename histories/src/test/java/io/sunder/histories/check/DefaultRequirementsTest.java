@@ -8,6 +8,8 @@ import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
@@ -52,7 +54,7 @@ class DefaultRequirementsTest extends HistoryCases {
         return DynamicTest.dynamicTest(title, () -> {
             expectOutcome(Outcome.VALID, history);
             assertThat(summary(check(history))).isEqualTo(expected);
-            assertThat(check(history).responsibility().orElseThrow()).contains("allow this: " + permission);
+            assertThat(check(history).responsibility().orElseThrow()).contains(" this: " + permission);
         });
     }
 
@@ -186,12 +188,42 @@ class DefaultRequirementsTest extends HistoryCases {
     }
 
     @Test
-    void anUndecidedLossStaysUndecided() {
+    void aProvenLossFailsAlthoughTheBlameIsOpen() {
         String unobserved = WITH_ACKS_ONE.replaceAll("controller: .*", "");
 
-        assertThat(summary(check(unobserved))).isEqualTo("unknown lost-write/undecided*1");
-        assertThat(summary(check(unobserved, "durability"))).isEqualTo("unknown lost-write/undecided*1");
-        assertThat(check(unobserved).guarantees().records().forbidden()).isZero();
+        Verdict verdict = check(unobserved);
+
+        assertThat(summary(verdict)).isEqualTo("invalid lost-write/violation*1");
+        assertThat(verdict.guarantees().records().forbidden()).isEqualTo(1);
+        assertThat(verdict.violations().get(0).classByContract()).isEqualTo(AnomalyClass.UNDECIDED);
+        assertThat(verdict.violations().get(0).onlyRequired()).isEmpty();
+        assertThat(verdict.responsibility().orElseThrow()).startsWith("The blame is open");
+        assertThat(check(unobserved, "contract", "durability").outcome()).isEqualTo(Outcome.INVALID);
+        assertThat(summary(check(unobserved, "contract"))).isEqualTo("unknown lost-write/undecided*1");
+    }
+
+    @Test
+    void aReadThatWentBackFailsAlthoughTheBlameIsOpen() {
+        String history = "header unclean-leader-election=true\n" + TWO + """
+                2: assign a
+                2: read a 0=10 1=11
+                1: send a 12 @ 1
+                2: read a 1=12
+                """ + finalRead(2, "0=10 1=12");
+
+        assertThat(check(history).violations())
+                .extracting(Findings::kind)
+                .containsExactly(AnomalyKind.VANISHED_READ, AnomalyKind.NONMONOTONIC_POLL);
+        assertThat(check(history, "contract").outcome()).isEqualTo(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void aRecordThatRetentionMayHaveDeletedIsNoProvenLoss() {
+        String history = "header acks=1 retention=limited\n1: send a 10 @ 0\n1: send a 11 @ 1\n"
+                + "2: assign-beginning a\n2: read a 1=11\n";
+
+        assertThat(check(history).outcome()).isNotEqualTo(Outcome.INVALID);
+        assertThat(check(history).guarantees().records().lost()).isZero();
     }
 
     @Test

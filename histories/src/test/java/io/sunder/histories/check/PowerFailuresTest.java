@@ -186,7 +186,7 @@ class PowerFailuresTest extends HistoryCases {
         expectPermission("wipe on 1 of 1 replica, without a replication factor of 2 and min.insync.replicas=2", wiped);
         expectPermission("wipe on 1 of 3 replicas, without min.insync.replicas=2", replicated);
         expectPermission(
-                "wipe on 1 of 3 replicas, without eligible leader replicas",
+                "wipe on 1 of 3 replicas, without eligible leader replicas (KIP-966)",
                 replicated.replace("replicas=1", "replicas=2 eligible-leader-replicas=false"));
     }
 

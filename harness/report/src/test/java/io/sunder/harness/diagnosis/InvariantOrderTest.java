@@ -43,7 +43,9 @@ class InvariantOrderTest {
                 0,
                 List.of(example),
                 List.of(extent),
-                Map.of());
+                Map.of(),
+                AnomalyKind.AnomalyClass.VIOLATION,
+                List.of());
     }
 
     @ParameterizedTest

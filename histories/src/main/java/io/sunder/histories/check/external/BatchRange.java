@@ -29,6 +29,8 @@ final class BatchRange {
     enum Difference {
         /** The log does not have them at their offsets. */
         MISSING,
+        /** The log has them only at other offsets. Their client may have retried before it read the response. */
+        MOVED,
         /** The commit of their transaction was acknowledged, but an abort marker follows them. */
         ABORTED,
         /** The log has them twice. */
@@ -135,6 +137,7 @@ final class BatchRange {
                 .withContext(
                         first.firstAttempt().eventsBefore(),
                         last.acknowledgement().eventsBefore())
+                .unprovenIf(difference == Difference.MOVED)
                 .withExtent(extent);
     }
 
@@ -145,7 +148,7 @@ final class BatchRange {
                 first.client() + " wrote " + (one ? "offset " : "offsets ") + offsets + " of " + first.partition();
         return wrote
                 + switch (difference) {
-                    case MISSING ->
+                    case MISSING, MOVED ->
                         " with acks=" + first.acks().json() + "; broker " + first.broker() + " acknowledged " + them
                                 + cause(them, followed) + "; the final log does not have " + them;
                     case ABORTED ->

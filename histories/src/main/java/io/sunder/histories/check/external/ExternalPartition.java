@@ -123,9 +123,11 @@ final class ExternalPartition {
         if (!survived(batch)) {
             Ruling ruling = rules.losses().ofRecord(row, readEvent);
             // The client may have retried before it read the acknowledgement, and then it has lost nothing.
-            return ruling.isPermitted() && copies.containsKey(batch.identity())
+            boolean retried = !ruling.isForbidden() && copies.containsKey(batch.identity());
+            BatchRange.Difference difference = retried ? BatchRange.Difference.MOVED : BatchRange.Difference.MISSING;
+            return retried && ruling.isPermitted()
                     ? Optional.empty()
-                    : Optional.of(new BatchRange(history, batch, BatchRange.Difference.MISSING, ruling, -1));
+                    : Optional.of(new BatchRange(history, batch, difference, ruling, -1));
         }
         Optional<TracedBatch> marker = log.at(batch.baseOffset()).map(stored -> markers.get(stored.baseOffset()));
         if (batch.transactional() && marker.isEmpty()) {

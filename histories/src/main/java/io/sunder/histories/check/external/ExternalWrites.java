@@ -127,7 +127,8 @@ public final class ExternalWrites {
                 history.header().flatMap(HistoryHeader::application).isPresent());
         findings.forEach(report::add);
         long forbidden = losses.stream()
-                .filter(found -> report.isViolation(found.ruling().anomalyClass()))
+                .filter(found -> !found.mark().unproven()
+                        && report.isViolation(found.ruling().anomalyClass()))
                 .mapToLong(Anomaly::count)
                 .sum();
         report(coverage, forbidden, report);

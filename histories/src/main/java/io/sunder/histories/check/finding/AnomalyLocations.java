@@ -274,7 +274,7 @@ public final class AnomalyLocations {
                     .map(LogTruncation::cause)
                     .toList();
             Stream<ReplicaReport> starts = excusing.isPresent()
-                    ? elections.keySet().stream().filter(start -> isStartOf(start, excusing.get()))
+                    ? startOf(excusing.get(), offset).stream()
                     : elections.keySet().stream()
                             .filter(start -> start.logEnd() <= offset && start.time() <= detectedNanos)
                             .filter(start -> start.time() >= writtenNanos
@@ -287,9 +287,29 @@ public final class AnomalyLocations {
                             .findFirst());
         }
 
+        /**
+         * Returns the role change with which the winner of an election took over. A leader that returns from a disk
+         * fault resumes an epoch that had begun before the loss. If it is elected again before it has appended
+         * anything, that election makes the loss final. Otherwise its restart does, which is not an election.
+         */
+        private Optional<ReplicaReport> startOf(Election election, long offset) {
+            Stream<ReplicaReport> later =
+                    elections.keySet().stream().filter(start -> start.event() >= election.earliestEvent());
+            if (!election.isRestart()) {
+                return later.filter(start -> isStartOf(start, election)).findFirst();
+            }
+            return later.findFirst()
+                    .filter(next -> next.broker() == election.to() && next.logEnd() <= offset)
+                    .filter(next -> roles.stream()
+                            .noneMatch(role ->
+                                    isStartOf(role, election) && 0 <= role.logEnd() && role.logEnd() < next.logEnd()));
+        }
+
+        /** The same broker may have led in the same epoch before: until a restart, or in a deleted topic. */
         private static boolean isStartOf(ReplicaReport start, Election election) {
             return start.broker() == election.to()
-                    && start.epoch() == election.after().epoch();
+                    && start.epoch() == election.after().epoch()
+                    && start.event() >= election.earliestEvent();
         }
 
         /** Returns the leader whose acknowledgements of some lost records followed the election that replaced it. */

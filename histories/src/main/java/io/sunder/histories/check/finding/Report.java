@@ -5,7 +5,6 @@ import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.CheckResult.Unit;
 import io.sunder.histories.check.finding.CheckResult.Untested;
 import io.sunder.histories.check.index.HistoryIndex;
-import io.sunder.histories.check.rule.Excuse.Permission;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.MissingEvidence;
@@ -19,6 +18,7 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.Role;
+import io.sunder.histories.verdict.Grounds;
 import io.sunder.histories.verdict.GuaranteeResult.Gap;
 import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.RiskySetting;
@@ -27,10 +27,12 @@ import io.sunder.histories.verdict.WitnessCount;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -51,7 +53,12 @@ public final class Report {
      * Groups findings. Those that only the requirements forbid are kept apart, so that their examples do not displace
      * those of a broken contract.
      */
-    private record Key(AnomalyKind kind, AnomalyClass anomalyClass, Role role, boolean onlyRequired) {}
+    private record Key(AnomalyKind kind, AnomalyClass anomalyClass, Role role, AnomalyClass byContract) {
+        /** Returns whether the contract is known to allow what the requirements forbid. */
+        boolean onlyRequired() {
+            return anomalyClass == AnomalyClass.VIOLATION && byContract == AnomalyClass.ALLOWED;
+        }
+    }
 
     private static final class Cell {
         private long count;
@@ -61,6 +68,7 @@ public final class Report {
         private final List<AnomalyExample> examples = new ArrayList<>();
         private final Map<String, AnomalyLocations> locations = new TreeMap<>();
         private final List<Extent> ownExtents = new ArrayList<>();
+        private final Set<Grounds> grounds = new LinkedHashSet<>();
     }
 
     private final HistoryIndex history;
@@ -106,6 +114,10 @@ public final class Report {
         Cell cell = cells.computeIfAbsent(key, unused -> new Cell());
         cell.count += anomaly.count();
         cell.byPartition.merge(anomaly.place(), anomaly.count(), Long::sum);
+        // The missing evidence is a text that can differ for each finding, and the first one is enough.
+        if (key.byContract == AnomalyClass.ALLOWED || cell.grounds.isEmpty()) {
+            anomaly.ruling().grounds().ifPresent(cell.grounds::add);
+        }
         boolean kept = anomaly.extent().isPresent() || cell.examples.size() < maxExamples;
         if (kept || filter.isPresent() || cell.contextSampleSize < MAX_CONTEXT_SAMPLE) {
             AnomalyExample example = example(anomaly);
@@ -125,7 +137,7 @@ public final class Report {
             cell.locations
                     .computeIfAbsent(
                             anomaly.place(),
-                            name -> new AnomalyLocations(key.kind, key.anomalyClass, key.onlyRequired, name))
+                            name -> new AnomalyLocations(key.kind, key.anomalyClass, key.onlyRequired(), name))
                     .add(anomaly);
         }
     }
@@ -138,7 +150,7 @@ public final class Report {
                 anomaly.events(),
                 anomaly.text().get(),
                 anomaly.ruling().clause(),
-                anomaly.ruling().permission().map(Permission::grounds),
+                anomaly.ruling().grounds(),
                 anomaly.window()
                         .map(near -> context.describe(anomaly.place(), near.fromEvent(), near.toEvent()))
                         .orElse(List.of()),
@@ -146,21 +158,23 @@ public final class Report {
     }
 
     /**
-     * Classifies a finding. What the contract allows is a violation if the requirements forbid it. What is undecided
-     * stays undecided.
+     * Classifies a finding. What the contract allows is a violation if the requirements forbid it. So is a proven loss or
+     * step back of which only the blame is undecided, since it is a violation with either answer.
      *
      * @param forbiddenByDefault whether it is a proven loss, or a consumer that went back
      */
     private Key key(AnomalyKind kind, AnomalyClass anomalyClass, Role role, boolean forbiddenByDefault) {
         Requirements requirements = history.requirements();
         boolean forbidden = requirements.has(kind.guarantee()) || (forbiddenByDefault && requirements.hasDefault());
-        return forbidden && anomalyClass == AnomalyClass.ALLOWED && role != Role.NORMAL
+        boolean proven = forbiddenByDefault || kind.guarantee() == Guarantee.MONOTONIC_READS;
+        boolean happened = anomalyClass == AnomalyClass.ALLOWED || (anomalyClass == AnomalyClass.UNDECIDED && proven);
+        return forbidden && happened && role != Role.NORMAL
                 ? new Key(
                         kind == AnomalyKind.LEGAL_LOSS ? AnomalyKind.LOST_WRITE : kind,
                         AnomalyClass.VIOLATION,
                         role,
-                        true)
-                : new Key(kind, anomalyClass, role, false);
+                        anomalyClass)
+                : new Key(kind, anomalyClass, role, anomalyClass);
     }
 
     /** Returns whether a proven loss of this class is a violation of the contract or of the requirements. */
@@ -260,7 +274,9 @@ public final class Report {
                                 cell.locations.values().stream()
                                         .flatMap(locations -> locations.extents(history).stream()))
                         .toList(),
-                key.onlyRequired ? cell.byPartition : Map.of())));
+                key.onlyRequired() ? cell.byPartition : Map.of(),
+                key.byContract,
+                List.copyOf(cell.grounds))));
         return new CheckResult(
                 Findings.merge(findings),
                 unknown,

@@ -3,6 +3,8 @@ package io.sunder.histories.check.rule;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.ContractJson;
+import io.sunder.histories.verdict.Grounds;
+import io.sunder.histories.verdict.Grounds.Kind;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -18,11 +20,11 @@ public sealed interface Excuse {
     /** Returns the excuse as a clause for the user. No decision reads it. */
     String describe();
 
+    /** Returns what the verdict keeps of the excuse: its kind, and a few words such as {@code acks=1}. */
+    Grounds grounds();
+
     /** An excuse that the evidence proves. */
     sealed interface Permission extends Excuse {
-        /** Returns a few words for the first line of a verdict, such as {@code enable.idempotence=false}. */
-        String grounds();
-
         /** Returns the election that decided, if any did. */
         default Optional<Election> decidedBy() {
             return Optional.empty();
@@ -31,6 +33,11 @@ public sealed interface Excuse {
 
     /** The observation is legal only if something happened that the history neither shows nor rules out. */
     record Undecided(String missingEvidence) implements Excuse {
+        @Override
+        public Grounds grounds() {
+            return new Grounds(Kind.BLAME_OPEN, missingEvidence);
+        }
+
         @Override
         public String describe() {
             return missingEvidence;
@@ -49,8 +56,8 @@ public sealed interface Excuse {
         }
 
         @Override
-        public String grounds() {
-            return ContractJson.kafkaName(name) + "=" + value;
+        public Grounds grounds() {
+            return new Grounds(Kind.SETTING, ContractJson.kafkaName(name) + "=" + value);
         }
 
         @Override
@@ -62,17 +69,22 @@ public sealed interface Excuse {
     /**
      * A fault that was injected.
      *
-     * @param grounds what the fault did, by default its kind
+     * @param action what the fault did, by default its kind
      * @param effect what that permits here
      */
-    record InjectedFault(RecordedFault fault, String grounds, String effect) implements Permission {
+    record InjectedFault(RecordedFault fault, String action, String effect) implements Permission {
         public InjectedFault(RecordedFault fault, String effect) {
             this(fault, fault.kind(), effect);
         }
 
         @Override
+        public Grounds grounds() {
+            return new Grounds(Kind.FAULT, action);
+        }
+
+        @Override
         public String describe() {
-            return grounds + ": " + effect;
+            return action + ": " + effect;
         }
     }
 
@@ -83,22 +95,25 @@ public sealed interface Excuse {
      * @param failed the number of replicas that lost data or crashed
      * @param replicas the number of all replicas
      * @param prevention the settings with which the records would have survived
+     * @param tooFew whether the settings keep {@linkplain Kind#TOO_FEW_COPIES too few copies}
      */
-    record LostCopies(Map<Integer, RecordedFault> faults, int failed, int replicas, String prevention)
+    record LostCopies(Map<Integer, RecordedFault> faults, int failed, int replicas, String prevention, boolean tooFew)
             implements Permission {
         @Override
-        public String grounds() {
+        public Grounds grounds() {
             int crashed = failed - faults.size();
-            return faults.values().stream().map(RecordedFault::kind).distinct().collect(Collectors.joining(" and "))
-                    + " on " + faults.size() + " of " + replicas + (replicas == 1 ? " replica" : " replicas")
-                    + (crashed > 0 ? " and a crash of " + crashed + " more" : "") + ", without " + prevention;
+            String text =
+                    faults.values().stream().map(RecordedFault::kind).distinct().collect(Collectors.joining(" and "))
+                            + " on " + faults.size() + " of " + replicas + (replicas == 1 ? " replica" : " replicas")
+                            + (crashed > 0 ? " and a crash of " + crashed + " more" : "");
+            return new Grounds(tooFew ? Kind.TOO_FEW_COPIES : Kind.FAULT, text, Optional.of(prevention));
         }
 
         @Override
         public String describe() {
-            return grounds() + ": the data on "
+            return grounds().text() + ", without " + prevention + ": the data on "
                     + faults.keySet().stream().map(node -> "broker-" + node).collect(Collectors.joining(", "))
-                    + " was deleted or corrupted, and no other replica could be elected (KIP-966)";
+                    + " was deleted or corrupted, and no other replica could be elected";
         }
     }
 
@@ -115,7 +130,7 @@ public sealed interface Excuse {
         }
 
         @Override
-        public String grounds() {
+        public Grounds grounds() {
             return permission.grounds();
         }
 
@@ -133,8 +148,8 @@ public sealed interface Excuse {
         }
 
         @Override
-        public String grounds() {
-            return effect;
+        public Grounds grounds() {
+            return new Grounds(Kind.PROTOCOL, effect);
         }
 
         @Override
@@ -151,13 +166,13 @@ public sealed interface Excuse {
      */
     record AbandonedSend(String value, String completion) implements Permission {
         @Override
-        public String grounds() {
-            return "a send had failed";
+        public Grounds grounds() {
+            return new Grounds(Kind.PROTOCOL, "a send had failed");
         }
 
         @Override
         public String describe() {
-            return grounds() + ": its producer gave up on value " + value + " (" + completion
+            return grounds().text() + ": its producer gave up on value " + value + " (" + completion
                     + "), and may resend the records that were in flight after it (KAFKA-14034)";
         }
     }

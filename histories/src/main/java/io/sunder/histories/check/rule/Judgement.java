@@ -3,6 +3,7 @@ package io.sunder.histories.check.rule;
 import io.sunder.histories.check.rule.Excuse.Permission;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.Role;
+import io.sunder.histories.verdict.Grounds;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,11 @@ public sealed interface Judgement permits Ruling, Judgement.Note {
 
     /** Returns why such an anomaly is not a violation. */
     Optional<String> clause();
+
+    /** Returns the grounds of the excuse, if a rule has found one. */
+    default Optional<Grounds> grounds() {
+        return Optional.empty();
+    }
 
     /** Returns what permits such an anomaly, if a rule does. */
     default Optional<Permission> permission() {

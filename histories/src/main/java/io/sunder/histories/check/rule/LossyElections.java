@@ -10,6 +10,7 @@ import io.sunder.histories.check.timeline.ContractTimeline;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.check.timeline.NodeIncarnations;
 import io.sunder.histories.check.timeline.NodeTimeline;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.Phase;
@@ -47,6 +48,9 @@ public final class LossyElections {
      * @param inSyncUntilEvent the leader has all records that were committed before this event
      */
     record Loss(Ruling ruling, long inSyncUntilEvent) {}
+
+    /** The replication factor of the "typical scenario" in the documentation of {@code min.insync.replicas}. */
+    private static final int USUAL_REPLICAS = 3;
 
     private final HistoryIndex history;
     private final PartitionTimeline timeline;
@@ -248,9 +252,19 @@ public final class LossyElections {
                     : Ruling.FORBIDDEN;
         }
         int replicas = Math.max(failed.size(), contracts.weakest().replicationFactor());
-        return truncated(
-                election,
-                new LostCopies(faults, failed.size(), replicas, prevention(election, failed.size(), replicas)));
+        boolean tooFew = failed.size() < replicas
+                ? failed.size() >= minIsr(election) && 2 * minIsr(election) <= replicas
+                : replicas < USUAL_REPLICAS && sparedBroker(election, failed);
+        String prevention = prevention(election, failed.size(), replicas);
+        return truncated(election, new LostCopies(faults, failed.size(), replicas, prevention, tooFew));
+    }
+
+    /** Returns whether a broker that has not failed could have held a further replica. */
+    private boolean sparedBroker(Election election, Set<Integer> failed) {
+        NodeIncarnations all = history.cluster().incarnations();
+        return all.nodes().stream()
+                .filter(node -> !failed.contains(node) && !all.controllers().contains(node))
+                .anyMatch(node -> lostData(node, election).isEmpty());
     }
 
     /** Returns the settings with which committed records survive the failure of that many replicas. */
@@ -266,7 +280,7 @@ public final class LossyElections {
             settings.add("min.insync.replicas=" + (failed + 1));
         }
         if (!contracts.weakest().eligibleLeaderReplicas()) {
-            settings.add("eligible leader replicas");
+            settings.add("eligible leader replicas (KIP-966)");
         }
         return settings.toString();
     }

@@ -4,6 +4,7 @@ import io.sunder.histories.check.rule.Excuse.Permission;
 import io.sunder.histories.check.rule.Excuse.Undecided;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.Role;
+import io.sunder.histories.verdict.Grounds;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -52,22 +53,29 @@ public record Ruling(Optional<Excuse> excuse, Role role) implements Judgement {
         return best;
     }
 
-    /** Returns this ruling, or that of an alternative explanation if it is more lenient. */
+    /**
+     * Returns this ruling, or that of an alternative explanation if it is more lenient. Of two undecided ones, normal
+     * operation is the more lenient.
+     */
     public Ruling or(Supplier<Ruling> alternative) {
         if (isPermitted()) {
             return this;
         }
         Ruling other = alternative.get();
-        return isStricterThan(other) ? other : this;
+        boolean mayBeNormal = answer() == other.answer() && role != Role.NORMAL && other.role == Role.NORMAL;
+        return isStricterThan(other) || mayBeNormal ? other : this;
     }
 
-    /** Returns this ruling, or that on a further condition of the same explanation if it is stricter. */
+    /**
+     * Returns this ruling, or that on a further condition of the same explanation if it is stricter. A breach remains
+     * one, even if the condition is normal operation.
+     */
     public Ruling and(Supplier<Ruling> condition) {
         if (isForbidden()) {
             return this;
         }
         Ruling other = condition.get();
-        return other.isStricterThan(this) ? other : this;
+        return other.isStricterThan(this) ? new Ruling(other.excuse, role == Role.BREACH ? role : other.role) : this;
     }
 
     /** Returns this ruling, unless other evidence refutes its excuse. */
@@ -85,6 +93,11 @@ public record Ruling(Optional<Excuse> excuse, Role role) implements Judgement {
     @Override
     public Optional<Permission> permission() {
         return excuse.filter(Permission.class::isInstance).map(Permission.class::cast);
+    }
+
+    @Override
+    public Optional<Grounds> grounds() {
+        return excuse.map(Excuse::grounds);
     }
 
     public Answer answer() {

@@ -84,7 +84,9 @@ class NodeDataTest {
                 1,
                 List.of(),
                 List.of(extent),
-                Map.of()));
+                Map.of(),
+                anomalyClass,
+                List.of()));
     }
 
     private ReplicaDump condensed(boolean keep) throws IOException {
