@@ -33,7 +33,8 @@ public record Application(
         Optional<String> bootstrap,
         List<Input> inputs,
         List<Output> outputs,
-        Optional<Duration> settle) {
+        Optional<Duration> settle,
+        String probeTopic) {
     /** The topic with which Sunder checks the cluster itself, if the input does not go to a topic. */
     public static final String PROBE_TOPIC = "sunder-probe";
 
@@ -92,7 +93,13 @@ public record Application(
 
     /** Returns the topics that Sunder itself writes and reads. */
     public List<String> workloadTopics() {
-        return reads().isEmpty() ? List.of(PROBE_TOPIC) : reads();
+        return reads().isEmpty() ? List.of(probeTopic) : reads();
+    }
+
+    /** Returns a copy in which the {@link #PROBE_TOPIC} has another name in the cluster. */
+    public Application withProbeTopic(String name) {
+        return new Application(
+                directory, environment, services, setup, programs, bootstrap, inputs, outputs, settle, name);
     }
 
     /** Returns the topics with results or dead letters. */
@@ -173,7 +180,8 @@ public record Application(
                         .map(one -> one.replacing(
                                 (setting, text) -> command.apply(setting + owner(outputs, one.name()), text)))
                         .toList(),
-                settle);
+                settle,
+                probeTopic);
     }
 
     private static String owner(List<?> all, String name) {

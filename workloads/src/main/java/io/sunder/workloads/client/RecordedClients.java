@@ -84,6 +84,7 @@ public final class RecordedClients {
     private final String bootstrapServers;
     private final Map<String, String> producerProperties;
     private final Map<String, String> consumerProperties;
+    private final RunNames names;
     private final Recording recording;
     private final AtomicInteger nextClient = new AtomicInteger(1);
 
@@ -93,17 +94,20 @@ public final class RecordedClients {
      * @param bootstrapServers a list of the form {@code host:port,...}
      * @param producerProperties overrides of {@link ClientDefaults} for producers
      * @param consumerProperties overrides of {@link ClientDefaults} for consumers
+     * @param names applied to the transactional ids, and to the groups of offset sessions
      */
     public RecordedClients(
             KafkaClients kafka,
             String bootstrapServers,
             Map<String, String> producerProperties,
             Map<String, String> consumerProperties,
+            RunNames names,
             Recording recording) {
         this.kafka = new WatchedClients(kafka, recording);
         this.bootstrapServers = bootstrapServers;
         this.producerProperties = Map.copyOf(producerProperties);
         this.consumerProperties = Map.copyOf(consumerProperties);
+        this.names = names;
         this.recording = recording;
     }
 
@@ -136,11 +140,11 @@ public final class RecordedClients {
             String transactionalId, MemberIdentity member, WorkloadRecords consumed, Optional<Mistake> mistake) {
         String clientId = id(ClientRole.TRANSACTOR);
         ClientPair pair = kafka.transactor(
-                ClientDefaults.transactional(bootstrapServers, clientId, transactionalId, producerProperties),
+                transactional(clientId, transactionalId),
                 ClientDefaults.member(
                         bootstrapServers, id(ClientRole.TRANSACTOR), member.properties(consumerProperties)));
         return new TransactionSession(
-                transactionalId,
+                names.of(transactionalId),
                 pair.producer(),
                 new RecordedConsumer(pair.consumer(), recording.ofClient(clientId), consumed),
                 mistake,
@@ -151,22 +155,20 @@ public final class RecordedClients {
     public AbortingProducer abortingProducer() {
         String clientId = id(ClientRole.ABORTER);
         return new AbortingProducer(
-                () -> kafka.producer(
-                        ClientDefaults.transactional(bootstrapServers, clientId, clientId, producerProperties)),
-                recording.ofClient(clientId));
+                () -> kafka.producer(transactional(clientId, clientId)), recording.ofClient(clientId));
     }
 
     /** Opens a transactional producer and a consumer for a new group, which neither of them joins. */
     public OffsetSession offsetSession(String transactionalId) {
         String clientId = id(ClientRole.COMMITTER);
-        String group = ClientDefaults.group(consumerProperties) + "-" + clientId;
+        String group = names.of(ClientDefaults.group(consumerProperties) + "-" + clientId);
         Map<String, String> overrides =
                 new MemberIdentity(0, Optional.of(GroupProtocol.CLASSIC)).properties(consumerProperties);
         overrides.put(ConsumerConfig.GROUP_ID_CONFIG, group);
         ClientPair pair = kafka.transactor(
-                ClientDefaults.transactional(bootstrapServers, clientId, transactionalId, producerProperties),
+                transactional(clientId, transactionalId),
                 ClientDefaults.consumer(bootstrapServers, clientId, overrides, Optional.empty()));
-        return new OffsetSession(pair, transactionalId, group, recording.ofClient(clientId));
+        return new OffsetSession(pair, names.of(transactionalId), group, recording.ofClient(clientId));
     }
 
     /** Returns the isolation level of the consumers. */
@@ -207,6 +209,10 @@ public final class RecordedClients {
                 ClientDefaults.shareConsumer(bootstrapServers, id(ClientRole.SHARER), consumerProperties);
         return new RecordedShareConsumer(
                 kafka.shareConsumer(properties), ClientDefaults.group(consumerProperties), recordingOf(properties));
+    }
+
+    private Map<String, Object> transactional(String clientId, String transactionalId) {
+        return ClientDefaults.transactional(bootstrapServers, clientId, names.of(transactionalId), producerProperties);
     }
 
     private RecordedConsumer recorded(Map<String, Object> properties, WorkloadRecords read) {

@@ -123,6 +123,7 @@ public final class RunningWorkload implements AutoCloseable {
                 cluster.bootstrapServers(),
                 settings.get(Workload.PRODUCER),
                 settings.consumerOverrides(),
+                settings.names(),
                 recording);
         this.leaderEndOffsets = new LeaderEndOffsets(
                 cluster.brokers().stream().map(BrokerAddress::address).toList(), clients.isolation());

@@ -161,7 +161,9 @@ public final class TxnWorkload extends LogWorkload {
         Transactor(Context run, int n) {
             super(run, FIRST_TRANSACTOR_STREAM + n);
             WorkloadRecords input = run.records().ofFirstTopic();
-            this.name = name(run.settings(), input.partition(0).topic(), n);
+            this.name = run.settings()
+                    .names()
+                    .of(name(run.settings(), input.partition(0).topic(), n));
             this.sessions = () -> run.clients()
                     .transactor(
                             transactionalId(name, abandonedIds),

@@ -3,12 +3,15 @@ package io.sunder.workloads.workload;
 import io.sunder.histories.history.ClientTrait;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.client.ClientDefaults;
+import io.sunder.workloads.client.ClientRole;
 import io.sunder.workloads.client.EffectiveContract;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import io.sunder.workloads.client.GroupProtocol;
 import io.sunder.workloads.client.Payloads;
+import io.sunder.workloads.client.RunNames;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 
 /**
  * A workload and the values of its settings. Create instances with {@link #of} and {@link #with}.
@@ -29,6 +34,10 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
     private static final int MAX_SCHEDULED_SENDS = 400_000;
 
     private static final int MAX_UNTHROTTLED_SENDS = 10_000;
+
+    /** Each run draws its own, so it has no key in a scenario. */
+    private static final Setting<RunNames> NAMES =
+            new Setting<>("names", RunNames.PLAIN, "", _ -> RunNames.PLAIN, _ -> Optional.empty());
 
     public WorkloadSettings {
         values = Map.copyOf(values);
@@ -62,6 +71,43 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
     /** Returns a copy with another application under test. */
     public WorkloadSettings withApplication(Application application) {
         return replacing(ApplicationWorkload.APPLICATION, Optional.of(application));
+    }
+
+    /** Returns the names that the run's groups and transactional ids have in the cluster. */
+    public RunNames names() {
+        return get(NAMES);
+    }
+
+    public WorkloadSettings withNames(RunNames names) {
+        return replacing(NAMES, names);
+    }
+
+    /** Returns whether Sunder's clients consume as a group. An application has groups of its own. */
+    public boolean hasGroup() {
+        return kind.assignment() != Assignment.ASSIGN;
+    }
+
+    /** Returns the id of the clients' group, if the scenario gives one. */
+    public Optional<String> namedGroup() {
+        return Optional.ofNullable(get(Workload.CONSUMER).get(ConsumerConfig.GROUP_ID_CONFIG))
+                .filter(_ -> hasGroup());
+    }
+
+    /** Returns the id of the clients' group in the cluster. */
+    public String group() {
+        return ClientDefaults.group(consumerOverrides());
+    }
+
+    /** Returns the id in the cluster of a group that a fault names. */
+    public String actualGroup(String written) {
+        return names().of(written).equals(group()) ? group() : written;
+    }
+
+    /** Returns the transactional id in the cluster for one that a fault names. Those of other clients stay. */
+    public String actualTransactionalId(String written) {
+        boolean own = Stream.of(ClientRole.TRANSACTOR, ClientRole.COMMITTER, ClientRole.ABORTER)
+                .anyMatch(role -> written.startsWith(role.idPrefix()));
+        return own ? names().of(written) : written;
     }
 
     /** Returns a copy with one setting changed. A setting that the workload does not have must keep its value. */
@@ -171,6 +217,9 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
     /** Returns the consumer properties that the scenario or else the workload sets. */
     Map<String, String> consumerOverrides() {
         Map<String, String> overrides = new HashMap<>(kind.consumerDefaults());
+        if (hasGroup() && !names().equals(RunNames.PLAIN)) {
+            overrides.put(ConsumerConfig.GROUP_ID_CONFIG, names().of(ClientDefaults.group(Map.of())));
+        }
         overrides.putAll(get(Workload.CONSUMER));
         return overrides;
     }

@@ -12,6 +12,7 @@ import io.sunder.workloads.client.RecordedClients;
 import io.sunder.workloads.client.RecordedConsumer;
 import io.sunder.workloads.client.RecordedRun;
 import io.sunder.workloads.client.Recording;
+import io.sunder.workloads.client.RunNames;
 import io.sunder.workloads.client.TransactionSession;
 import io.sunder.workloads.client.TransactionSession.Ending;
 import io.sunder.workloads.client.WorkloadRecords;
@@ -170,6 +171,7 @@ class ProgramClientsTest {
                         "none:1",
                         Map.of("delivery.timeout.ms", deliveryMs),
                         Map.of(),
+                        RunNames.PLAIN,
                         new Recording(run.recorder(), RECORDS)));
             }
             return run.events().stream()

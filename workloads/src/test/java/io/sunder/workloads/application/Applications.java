@@ -41,6 +41,7 @@ public final class Applications {
                         false,
                         List.of(),
                         Optional.empty())),
-                Optional.empty());
+                Optional.empty(),
+                Application.PROBE_TOPIC);
     }
 }

@@ -132,10 +132,10 @@ public record BootstrapTarget(String servers) implements Target {
         return RecoveryCriterion.SERVES;
     }
 
-    /** Allows only faults that affect nothing but the run's topics, and the user's own commands. */
+    /** Allows faults on links, and the user's own commands. Any other fault must declare which topic it changes. */
     @Override
     public boolean supportsFault(String kind) {
-        return Set.of("links", "run", "elect", "reassign").contains(kind);
+        return Set.of("links", "run").contains(kind);
     }
 
     @Override

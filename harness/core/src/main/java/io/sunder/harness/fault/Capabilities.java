@@ -76,8 +76,13 @@ public record Capabilities(
         if (kind.needsSimulation() && !has(Capability.SIMULATED_MACHINES)) {
             return Optional.of(Capability.SIMULATED_MACHINES.description());
         }
-        if (fault.declaration().effects().has(PossibleEffects.Trait.ON_INSTANCES)
-                || target.supportsFault(kind.family())) {
+        PossibleEffects effects = fault.declaration().effects();
+        if (effects.has(PossibleEffects.Trait.ON_INSTANCES)
+                || target.supportsFault(kind.family())
+                || (target.existingCluster().isPresent()
+                        && effects.details(PossibleEffects.Leadership.class)
+                                .findAny()
+                                .isPresent())) {
             return Optional.empty();
         }
         return Optional.of(

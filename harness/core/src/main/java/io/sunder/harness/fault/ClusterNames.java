@@ -7,8 +7,10 @@ import io.sunder.harness.io.yaml.ParseErrors;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.LinkNames;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.Suggestion;
 import io.sunder.workloads.application.Application;
+import io.sunder.workloads.client.RunNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -183,18 +185,28 @@ public final class ClusterNames {
                 to);
     }
 
+    /** Returns the name in the cluster of a partition. It differs if the topic's name is unique to the run. */
+    public String actual(String partition) {
+        return partitions.contains(partition)
+                ? partition
+                : partitions.stream()
+                        .filter(one -> RunNames.plain(one).equals(partition))
+                        .findFirst()
+                        .orElse(partition);
+    }
+
     /** Reads the name of a partition of the scenario's topics. */
     public String partition(YamlValue value) {
         if (!hasPartition(value.text())) {
             throw unknownPartition(value.text(), value);
         }
-        return value.text();
+        return actual(value.text());
     }
 
     /** Reads the name of a partition whose leader and ISR are observed, including internal partitions. */
     public String observedPartition(YamlValue value) {
         requireObserved(value.text(), value);
-        return value.text();
+        return actual(value.text());
     }
 
     private void requireObserved(String partition, YamlValue at) {
@@ -209,7 +221,7 @@ public final class ClusterNames {
     }
 
     private boolean hasPartition(String partition) {
-        return partitions.isEmpty() || partitions.contains(partition);
+        return partitions.isEmpty() || partitions.contains(actual(partition));
     }
 
     private ScenarioException unknownPartition(String partition, YamlValue at) {
@@ -234,7 +246,7 @@ public final class ClusterNames {
         if (!hasPartition(value.text() + "-0")) {
             throw value.error("there is no topic '" + value.text() + "' in this scenario");
         }
-        return value.text();
+        return PartitionName.topicOf(actual(value.text() + "-0"));
     }
 
     /** Reads a broker, such as {@code 2} or {@code broker-2}, and returns its id. */
@@ -335,7 +347,11 @@ public final class ClusterNames {
         Matcher not = Pattern.compile("not\\((.*)\\)").matcher(text.trim());
         return not.matches()
                 ? parse(not.group(1)).map(Selector.OtherThan::new)
-                : Optional.<Selector>ofNullable(named.get(text.trim())).or(() -> Selector.parse(text));
+                : Optional.<Selector>ofNullable(named.get(text.trim()))
+                        .or(() -> Selector.parse(text))
+                        .map(selector -> selector instanceof Selector.ByPartitionRole role
+                                ? new Selector.ByPartitionRole(role.role(), actual(role.partition()))
+                                : selector);
     }
 
     private String advice(String text, YamlValue at) {

@@ -1,5 +1,6 @@
 package io.sunder.harness.fault;
 
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,17 @@ public record PossibleEffects(List<Effect> types, List<Detail> details) {
 
     /** The oldest records of a topic are deleted. */
     public record Deletion(String topic) implements Detail {}
+
+    /**
+     * The fault changes nothing but the leaders or the replicas of one topic. An existing cluster supports only such
+     * faults, besides those on links and the user's commands.
+     */
+    public record Leadership(String topic) implements Detail {
+        /** Returns the detail for the topic of a partition. */
+        public static Leadership ofPartition(String partition) {
+            return new Leadership(PartitionName.topicOf(partition));
+        }
+    }
 
     /** A detail without values. */
     public enum Trait implements Detail {

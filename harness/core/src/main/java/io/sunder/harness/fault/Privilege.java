@@ -30,8 +30,10 @@ public record Privilege(Kind kind, String origin, String detail) {
         IMAGE,
         /** A Kafka setting that may load a class, use a file or contact another system. */
         SETTING,
-        /** An existing cluster or proxy, which the run changes. */
-        SERVER
+        /** An existing cluster or proxy, which the run uses. */
+        SERVER,
+        /** A change of a topic or a group in an existing cluster, which the run may not have created. */
+        CHANGE
     }
 
     /** Returns the privileges of Kafka settings, with secrets masked. */

@@ -7,6 +7,7 @@ import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.link.trace.TraceRecorder;
 import io.sunder.harness.run.admin.ClusterAdmin;
+import io.sunder.harness.run.admin.RunGroups;
 import io.sunder.harness.run.admin.RunTopics;
 import io.sunder.harness.run.directory.RunDirectory.RunLog;
 import io.sunder.harness.run.observe.ContractObserver;
@@ -42,6 +43,7 @@ import io.sunder.histories.history.event.ObserverEvent.Source;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -53,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * checks, diagnoses and reports. All processes that it started have stopped when it returns.
  *
  * @param written the scenario before its random faults were drawn
- * @param keepTopics whether the topics that the run creates stay in an existing cluster
+ * @param keepTopics whether the topics and groups that the run creates stay in an existing cluster
  */
 public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) {
     private static final Logger LOG = LoggerFactory.getLogger(ScenarioRun.class);
@@ -114,6 +116,7 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
                         scenario.cluster().internalTopics(scenario.workload().kind()).stream())
                 .toList();
         Target target = bed.cluster().target();
+        boolean cleansUp = target.existingCluster().isPresent() && !keepTopics;
         // Only the heal undoes what a command has done.
         run.stop()
                 .setCleanupRequired(target.existingCluster().isPresent()
@@ -129,9 +132,17 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
                         watched,
                         RunWorkload.pollRate(scenario),
                         run.clock()::nanoTime)) {
-            recordHistory(new TopicSetup(run, bed, admin, topics, observer), clients, controller, listener);
+            Optional<RunGroups> groups =
+                    cleansUp ? Optional.of(new RunGroups(admin, scenario, run.console()::note)) : Optional.empty();
+            try {
+                recordHistory(new TopicSetup(run, bed, admin, topics, observer), clients, controller, listener);
+            } finally {
+                if (groups.isPresent()) {
+                    groups.get().delete();
+                }
+            }
         } finally {
-            if (target.existingCluster().isPresent() && !keepTopics) {
+            if (cleansUp) {
                 deleteCreatedTopics(topics);
             }
             run.stop().setCleanupRequired(false);
@@ -209,7 +220,8 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
         return logs;
     }
 
-    private void deleteCreatedTopics(RunTopics topics) throws InterruptedException {
+    /** Deletes the topics that were created in an existing cluster, and notes those that remain. */
+    public void deleteCreatedTopics(RunTopics topics) throws InterruptedException {
         for (String topic : topics.created()) {
             try {
                 if (!topics.delete(topic)) {

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +81,9 @@ public final class ScenarioFile {
     public static Scenario parse(String source, String text, Overrides overrides) {
         YamlValue written = YamlValue.parse(source, text);
         try {
-            return scenario(overrides.applyTo(written), false);
+            YamlValue root = overrides.applyTo(written);
+            return withUniqueTopics(
+                    scenario(root, false), root, ScenarioLibrary.text(source).equals(Optional.of(text)));
         } catch (ScenarioException e) {
             List<ScenarioException> errors = new ArrayList<>(e.parts());
             for (String origin : overrides.origins()) {
@@ -92,6 +95,33 @@ public final class ScenarioFile {
             }
             throw errors.size() > e.parts().size() ? new ScenarioException(errors) : e;
         }
+    }
+
+    /**
+     * On an existing cluster, marks the topics that the user has not named as unique to each run: those of the library,
+     * the default one, and the probe topic beside an application. A command that mentions a topic names it, and must
+     * not reach another topic of that name.
+     */
+    private static Scenario withUniqueTopics(Scenario scenario, YamlValue root, boolean ofLibrary) {
+        if (!scenario.target().startsWith(BootstrapTarget.PREFIX)) {
+            return scenario;
+        }
+        Set<String> named = new HashSet<>();
+        root.at(List.of("topics"))
+                .filter(_ -> !ofLibrary)
+                .ifPresent(list -> list.list()
+                        .forEach(topic ->
+                                named.add(TopicSpec.SYNTAX.entries(topic).text("name"))));
+        scenario.workload().application().ifPresent(application -> {
+            named.addAll(application.reads());
+            named.addAll(application.writes());
+        });
+        scenario.faults().stream()
+                .flatMap(spec -> spec.fault().declaration().privileges().stream())
+                .forEach(privilege -> named.addAll(List.of(privilege.detail().split("\\W+", -1))));
+        return scenario.withTopics(scenario.topics().stream()
+                .map(topic -> named.contains(topic.name()) ? topic : topic.withUnique(true))
+                .toList());
     }
 
     private static Set<String> invalidPaths(YamlValue written, Overrides overrides) {

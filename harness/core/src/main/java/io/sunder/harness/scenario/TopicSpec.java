@@ -16,7 +16,9 @@ import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.workloads.application.Application;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
+import io.sunder.workloads.client.RunNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +36,7 @@ import org.apache.kafka.common.config.TopicConfig;
  * @param replicas the brokers of each partition, preferred leader first; empty to let the cluster choose
  * @param config the Kafka topic configuration
  * @param existing whether the topic is already in an existing cluster; otherwise the run creates it
+ * @param unique whether the run adds its own prefix to the name in an existing cluster
  */
 public record TopicSpec(
         String name,
@@ -41,7 +44,8 @@ public record TopicSpec(
         int replicationFactor,
         List<List<Integer>> replicas,
         Map<String, String> config,
-        boolean existing) {
+        boolean existing,
+        boolean unique) {
     public static final Syntax NAME =
             ScalarSyntax.matching("(?!\\.\\.?$)[A-Za-z0-9._-]{1,249}", "is not a valid topic name");
 
@@ -61,7 +65,11 @@ public record TopicSpec(
                     "The brokers of each partition, preferred leader first: [[3, 1, 2], [1, 2, 3]]."),
             key("config", KafkaSettings.TOPIC, "Topic settings. Note that Kafka's min.insync.replicas is 1.")
                     .withSynonyms("properties", "settings"),
-            key("existing", ScalarSyntax.BOOLEAN, "Whether the topic is already present in an existing cluster."));
+            key("existing", ScalarSyntax.BOOLEAN, "Whether the topic is already present in an existing cluster."),
+            key(
+                    "unique",
+                    ScalarSyntax.BOOLEAN,
+                    "Whether each run on an existing cluster adds its own prefix to the name."));
 
     /** The node property with the default number of partitions. */
     public static final String DEFAULT_PARTITIONS = "num.partitions";
@@ -78,7 +86,7 @@ public record TopicSpec(
             int replicationFactor,
             List<List<Integer>> replicas,
             Map<String, String> config) {
-        this(name, partitions, replicationFactor, replicas, config, false);
+        this(name, partitions, replicationFactor, replicas, config, false, false);
     }
 
     public TopicSpec {
@@ -101,9 +109,22 @@ public record TopicSpec(
         return withConfig(SecretSettings.masked(config));
     }
 
+    public TopicSpec withName(String newName) {
+        return new TopicSpec(newName, partitions, replicationFactor, replicas, config, existing, unique);
+    }
+
+    public TopicSpec withUnique(boolean isUnique) {
+        return new TopicSpec(name, partitions, replicationFactor, replicas, config, existing, isUnique);
+    }
+
+    /** Returns the topic for a later run, once it has been created. */
+    public TopicSpec asExisting() {
+        return new TopicSpec(name, partitions, replicationFactor, replicas, config, true, false);
+    }
+
     /** Returns a copy with another topic configuration. */
     public TopicSpec withConfig(Map<String, String> newConfig) {
-        return new TopicSpec(name, partitions, replicationFactor, replicas, newConfig, existing);
+        return new TopicSpec(name, partitions, replicationFactor, replicas, newConfig, existing, unique);
     }
 
     /** Returns a copy with another number of partitions. An explicit assignment is shortened or repeated. */
@@ -111,12 +132,12 @@ public record TopicSpec(
         List<List<Integer>> placed = IntStream.range(0, replicas.isEmpty() ? 0 : count)
                 .mapToObj(partition -> replicas.get(partition % replicas.size()))
                 .toList();
-        return new TopicSpec(name, count, replicationFactor, placed, config, existing);
+        return new TopicSpec(name, count, replicationFactor, placed, config, existing, unique);
     }
 
     /** Returns a copy with an explicit replica assignment. */
     public TopicSpec withReplicas(List<List<Integer>> newReplicas) {
-        return new TopicSpec(name, partitions, replicationFactor, newReplicas, config, existing);
+        return new TopicSpec(name, partitions, replicationFactor, newReplicas, config, existing, unique);
     }
 
     /** Returns a copy with another replication factor, no assignment, and {@code min.insync.replicas} capped. */
@@ -125,7 +146,7 @@ public record TopicSpec(
         fitting.computeIfPresent(
                 "min.insync.replicas",
                 (key, minIsr) -> Integer.toString(Math.min(factor, Integer.parseInt(minIsr.strip()))));
-        return new TopicSpec(name, partitions, factor, List.of(), fitting, existing);
+        return new TopicSpec(name, partitions, factor, List.of(), fitting, existing, unique);
     }
 
     /**
@@ -158,7 +179,9 @@ public record TopicSpec(
     /** Returns a topic like the default one for each required name that is not listed. */
     private static List<TopicSpec> unlisted(List<String> required, List<TopicSpec> listed, ClusterSettings cluster) {
         return required.stream()
-                .filter(name -> listed.stream().noneMatch(topic -> topic.name.equals(name)))
+                .filter(name -> listed.stream()
+                        .noneMatch(topic -> topic.name.equals(name)
+                                || (topic.unique && RunNames.plain(topic.name).equals(name))))
                 .map(name -> unlisted(name, cluster))
                 .toList();
     }
@@ -215,7 +238,12 @@ public record TopicSpec(
                         .map(items -> items.stream()
                                 .map(SYNTAX::entries)
                                 .map(topic -> new TopicSpec(
-                                        topic.text("name"), partitionCount(topic, cluster), 1, List.of(), Map.of())))
+                                                topic.text("name"),
+                                                partitionCount(topic, cluster),
+                                                1,
+                                                List.of(),
+                                                Map.of())
+                                        .withUnique(topic.flag("unique"))))
                         .orElse(required.isEmpty() ? Stream.of(unlisted(DEFAULT_NAME, cluster)) : Stream.empty())
                         .toList())
                 .map(listed -> Stream.concat(listed.stream(), unlisted(required, listed, cluster).stream())
@@ -237,6 +265,8 @@ public record TopicSpec(
                 YamlMapping.unless(List.of(), replicas),
                 "existing",
                 YamlMapping.unless(false, existing),
+                "unique",
+                YamlMapping.unless(false, unique),
                 "config",
                 YamlMapping.unless(Map.of(), new TreeMap<>(config)));
     }
@@ -250,7 +280,13 @@ public record TopicSpec(
                 List.of(),
                 errors.read(() -> topic.find("config").map(YamlValue::strings).orElse(Map.of()))
                         .orElse(Map.of()),
-                topic.flag("existing"));
+                topic.flag("existing"),
+                topic.flag("unique"));
+        if (spec.unique
+                && (spec.existing
+                        || (ofApplication && !RunNames.plain(spec.name).equals(Application.PROBE_TOPIC)))) {
+            errors.add(item.error("an existing topic, or that of an application, must keep its name; remove 'unique'"));
+        }
         errors.read(() -> spec.fitting(cluster, item));
         errors.read(() -> spec.withValidGuarantees(cluster, item));
         return topic.has("replicas") ? spec.placed(topic.required("replicas"), cluster) : spec;

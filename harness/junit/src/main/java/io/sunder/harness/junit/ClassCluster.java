@@ -42,7 +42,7 @@ final class ClassCluster implements AutoCloseable {
         this.cluster = new ReusableCluster(settings, runs, failedStart);
         failedStart.delete();
         try {
-            cluster.createLasting(scenario.topics());
+            cluster.createLasting();
         } catch (RuntimeException | InterruptedException e) {
             close();
             throw e;

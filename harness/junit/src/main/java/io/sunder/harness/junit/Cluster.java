@@ -1,7 +1,8 @@
 package io.sunder.harness.junit;
 
 import io.sunder.harness.cluster.ClientAccess;
-import io.sunder.harness.fault.Roles;
+import io.sunder.harness.run.phase.RunListener.LiveRun;
+import io.sunder.histories.history.PartitionName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,9 +89,11 @@ public final class Cluster {
     }
 
     private PartitionView view(Partition partition) {
-        Roles roles = run.get().live().roles();
-        known(partition.toString(), roles.partitions());
-        return PartitionView.of(partition, roles);
+        LiveRun live = run.get().live();
+        String actual = known(
+                live.scenario().names().actual(partition.toString()),
+                live.roles().partitions());
+        return PartitionView.of(new Partition(PartitionName.topicOf(actual), partition.number()), live.roles());
     }
 
     /**

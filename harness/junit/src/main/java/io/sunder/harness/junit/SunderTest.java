@@ -92,7 +92,8 @@ public @interface SunderTest {
 
     /**
      * Allows the commands, programs, images and servers of the {@link #scenario} file, like {@code --trust}. Library
-     * scenarios and {@link #settings} do not need it.
+     * scenarios and {@link #settings} do not need that. It also allows the changes that the file or the settings make
+     * to the topics and groups of an existing cluster.
      */
     boolean trust() default false;
 

@@ -167,9 +167,9 @@ final class TestRun implements RunListener, AutoCloseable {
         return this;
     }
 
-    /** Returns the name of the first topic of Sunder's workload. */
+    /** Returns the name of the first topic of Sunder's workload, as it is in the cluster. */
     String workloadTopic() {
-        return settings.scenario().topics().stream()
+        return live.thenApply(LiveRun::scenario).getNow(settings.scenario()).topics().stream()
                 .map(TopicSpec::name)
                 .filter(name -> !clientTopics.contains(name))
                 .findFirst()

@@ -4,6 +4,7 @@ import io.sunder.harness.broker.Target;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.harness.run.plan.ForeignChanges;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
@@ -100,15 +101,16 @@ final class TestSettings {
 
     /**
      * Requires consent to the privileges of a scenario file, which may have been downloaded. Settings in the annotation
-     * are the test's own code, and need none.
+     * are the test's own code, and need it only for what they change in an existing cluster.
      */
     private static void requireConsent(SunderTest annotation, String test, String text, Scenario read) {
-        List<Privilege> privileges = annotation.scenario().isEmpty() || annotation.trust()
-                ? List.of()
-                : Privileges.ofFile(annotation.scenario(), text, read);
-        if (TrustPolicy.strict().needsConsent(annotation.scenario(), text, privileges)) {
+        String source = annotation.scenario();
+        List<Privilege> privileges = source.isEmpty() ? ForeignChanges.of(read) : Privileges.ofFile(source, text, read);
+        if (!source.isEmpty() && !Files.isRegularFile(Path.of(source))) {
+            TrustPolicy.strict().require(source, text, privileges);
+        } else if (!annotation.trust() && TrustPolicy.strict().needsConsent(source, text, privileges)) {
             throw new ExtensionConfigurationException("@SunderTest of " + test + ": with your rights, "
-                    + annotation.scenario() + " would use:\n" + Privilege.describe(privileges)
+                    + (source.isEmpty() ? "it" : source) + " would use:\n" + Privilege.describe(privileges)
                     + "\nIf you trust all of these, add trust = true to the annotation");
         }
     }
@@ -124,7 +126,10 @@ final class TestSettings {
                 || scenario.workload().application().isPresent();
         Map<String, TopicSpec> topics = new LinkedHashMap<>();
         if (keepsNames) {
-            scenario.topics().forEach(topic -> topics.put(topic.name(), topic));
+            for (TopicSpec topic : scenario.topics()) {
+                boolean named = annotation.topics().length > 0 || ofClients.contains(topic.name());
+                topics.put(topic.name(), named ? topic.withUnique(false) : topic);
+            }
         }
         TopicSpec first = scenario.topics().get(0);
         Stream<String> own = ofClients.containsAll(topics.keySet()) ? Stream.of(OWN_TOPIC) : Stream.empty();
@@ -132,11 +137,12 @@ final class TestSettings {
                 .forEach(name -> topics.putIfAbsent(
                         name,
                         new TopicSpec(
-                                name,
-                                first.partitions(),
-                                first.replicationFactor(),
-                                first.replicas(),
-                                first.config())));
+                                        name,
+                                        first.partitions(),
+                                        first.replicationFactor(),
+                                        first.replicas(),
+                                        first.config())
+                                .withUnique(!scenario.startsNodes() && !ofClients.contains(name))));
         return scenario.withTopics(List.copyOf(topics.values()));
     }
 

@@ -1,5 +1,6 @@
 package io.sunder.harness.junit;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -69,6 +70,38 @@ class TestSettingsTest {
         assertEquals(
                 "invalid",
                 new TestRun(settings, true, Console.silent()).expected().verdict());
+    }
+
+    @SunderTest(
+            target = "bootstrap:127.0.0.1:1",
+            scenario = "groups-under-rebalance",
+            consumer = "group.id=billing",
+            trust = true)
+    private static final class LibraryJoinsAGroup {}
+
+    @SunderTest(target = "bootstrap:127.0.0.1:1", settings = "topics: [{name: t, existing: true}]")
+    private static final class Appends {}
+
+    @SunderTest(target = "bootstrap:127.0.0.1:1", settings = "topics: [{name: t, existing: true}]", trust = true)
+    private static final class AppendsWithConsent {}
+
+    @SunderTest(target = "bootstrap:127.0.0.1:1", clientTopics = "orders")
+    private static final class OnExistingCluster {}
+
+    @Test
+    void onAnExistingClusterOnlyTheTestsOwnSettingsMayChangeOtherTopics() {
+        assertThatThrownBy(() -> of(LibraryJoinsAGroup.class, PLAIN, Map.of()))
+                .hasMessageContaining("the group billing");
+        assertThatThrownBy(() -> of(Appends.class, PLAIN, Map.of())).hasMessageContaining("trust = true");
+        assertThat(of(AppendsWithConsent.class, PLAIN, Map.of()).scenario().topics())
+                .allMatch(TopicSpec::existing);
+    }
+
+    @Test
+    void onAnExistingClusterOnlyTheTopicsOfTheTestsClientsKeepTheirNames() {
+        assertThat(of(OnExistingCluster.class, PLAIN, Map.of()).scenario().topics())
+                .map(topic -> topic.name() + " " + topic.unique())
+                .containsExactly("sunder-workload true", "orders false");
     }
 
     @Test

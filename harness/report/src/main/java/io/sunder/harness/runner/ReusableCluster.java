@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.cluster.evidence.NodeData;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.run.admin.RunTopics;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.phase.FailedStartException;
@@ -12,10 +13,13 @@ import io.sunder.harness.run.phase.TestBed;
 import io.sunder.harness.run.plan.ExternalClients;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.UniqueNames;
 import io.sunder.harness.run.trust.Seal;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.workloads.client.RunNames;
 import io.sunder.workloads.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +32,9 @@ public final class ReusableCluster implements AutoCloseable {
     private final Interruption stop;
     private final RunDirectory home;
     private final TestBed bed;
+    private final RunSettings settings;
+    private final RunNames names = RunNames.unique();
+    private final RunTopics topics;
     private boolean stopped;
 
     /**
@@ -42,6 +49,7 @@ public final class ReusableCluster implements AutoCloseable {
      */
     public ReusableCluster(RunSettings settings, OngoingRuns runs, RunDirectory first) {
         this.runs = runs;
+        this.settings = settings;
         this.home = RunDirectory.create(settings.store(), "cluster", Instant.now());
         this.stop = runs.enter();
         try {
@@ -57,6 +65,7 @@ public final class ReusableCluster implements AutoCloseable {
             runs.leave(stop);
             throw e;
         }
+        this.topics = new RunTopics(bed.brokers());
     }
 
     private ScenarioRunner run(RunSettings runSettings) {
@@ -68,9 +77,10 @@ public final class ReusableCluster implements AutoCloseable {
         return bed.cluster().bootstrapServers();
     }
 
-    /** Creates topics that last as long as the cluster. */
-    public void createLasting(List<TopicSpec> topics) throws InterruptedException {
-        bed.trace().registerTopicIds(new RunTopics(bed.brokers()).ensureCreated(topics, false));
+    /** Creates the topics of the scenario, which last until {@link #close}. */
+    public void createLasting() throws InterruptedException {
+        Scenario scenario = UniqueNames.apply(settings, names).scenario();
+        bed.trace().registerTopicIds(topics.ensureCreated(scenario.topics(), !scenario.startsNodes()));
     }
 
     /** Returns how a client of the user connects. */
@@ -87,20 +97,11 @@ public final class ReusableCluster implements AutoCloseable {
     public RunResult execute(
             RunSettings given, ExternalClients clients, Console console, Interruption end, RunListener listener)
             throws InterruptedException, IOException {
-        List<TopicSpec> lasting = given.scenario().topics().stream()
-                .map(topic -> new TopicSpec(
-                        topic.name(),
-                        topic.partitions(),
-                        topic.replicationFactor(),
-                        topic.replicas(),
-                        topic.config(),
-                        true))
-                .toList();
+        Scenario named = UniqueNames.apply(given, names).scenario();
+        List<TopicSpec> lasting =
+                named.topics().stream().map(TopicSpec::asExisting).toList();
         ScenarioRunner runner = new ScenarioRunner(
-                        given.withScenario(given.scenario().withTopics(lasting), given.text()),
-                        console,
-                        end,
-                        Clock.system())
+                        given.withScenario(named.withTopics(lasting), given.text()), console, end, Clock.system())
                 .with(clients);
         RunDirectory directory =
                 RunDirectory.create(given.store(), given.scenario().name(), Instant.now());
@@ -108,7 +109,8 @@ public final class ReusableCluster implements AutoCloseable {
         Seal.ofThisUser().write(directory.scenario(), given.scenarioFile());
         RunDirectory.RunLog log = new RunDirectory.RunLog(directory.log());
         try {
-            runner.run(directory).recordOn(bed, new RunTopics(bed.brokers()), listener);
+            new ScenarioRun(runner.context(directory), given.scenario(), /* keepTopics= */ true)
+                    .recordOn(bed, topics, listener);
         } finally {
             directory.endLive();
             log.close();
@@ -122,13 +124,17 @@ public final class ReusableCluster implements AutoCloseable {
                 directory.nodes() + " cannot be written", () -> Files.move(home.nodes(), directory.nodes()));
     }
 
-    /** Stops the cluster and deletes its files. */
+    /** Stops the cluster and deletes its files. In an existing cluster, deletes the topics that were created. */
     @Override
     public void close() {
         if (!stopped) {
             stopped = true;
-            try {
-                bed.close();
+            try (bed) {
+                if (!settings.scenario().startsNodes()) {
+                    run(settings).run(home).deleteCreatedTopics(topics);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
             } finally {
                 runs.leave(stop);
             }

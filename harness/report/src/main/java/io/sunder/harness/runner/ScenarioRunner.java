@@ -13,9 +13,11 @@ import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.UniqueNames;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.workloads.client.RunNames;
 import io.sunder.workloads.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,7 +25,7 @@ import java.util.function.Consumer;
 
 /** Executes a {@link ScenarioRun} in a new directory, and then checks, diagnoses and reports it. */
 public final class ScenarioRunner {
-    /** The settings before the random faults were drawn. */
+    /** The settings before the random faults and the unique names were drawn. */
     private final RunSettings written;
 
     private final RunSettings settings;
@@ -41,7 +43,7 @@ public final class ScenarioRunner {
      */
     public ScenarioRunner(RunSettings settings, Console console, Interruption stop, Clock clock) {
         this.written = settings;
-        this.settings = settings.withRandomFaults(clock);
+        this.settings = UniqueNames.apply(settings, RunNames.unique()).withRandomFaults(clock);
         this.console = console;
         this.stop = stop;
         this.clock = clock;

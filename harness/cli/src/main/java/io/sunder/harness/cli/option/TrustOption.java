@@ -1,24 +1,30 @@
 package io.sunder.harness.cli.option;
 
 import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The option {@code --trust} of the commands that run a scenario file. */
 public final class TrustOption {
     @Option(
             names = "--trust",
-            description = "Allow the commands, programs, images and servers of a scenario file, until it changes.")
+            description =
+                    "Allow the commands, programs, images and servers of a scenario file, and what it changes in an existing cluster, until the file changes.")
     private boolean trusted;
 
     private boolean onlyInspects;
 
-    /** Declares that the command runs nothing, so that it can show what a scenario uses before the user trusts it. */
+    /**
+     * Declares that the command runs nothing, so that it can show what a scenario uses before the user trusts it. It
+     * still refuses a scenario that would change what others use in an existing cluster.
+     */
     public void onlyInspect() {
         onlyInspects = true;
     }
@@ -35,8 +41,9 @@ public final class TrustOption {
      */
     public Scenario parse(String source, String text, Overrides overrides) {
         Scenario scenario = ScenarioFile.parse(source, text, overrides);
-        if (trusted || !onlyInspects) {
-            policy().require(source, text, Privileges.ofFile(source, text, scenario));
+        List<Privilege> privileges = Privileges.ofFile(source, text, scenario);
+        if (trusted || !onlyInspects || TrustPolicy.hasChanges(privileges)) {
+            policy().require(source, text, privileges);
         }
         return scenario;
     }

@@ -80,7 +80,9 @@ public record ElectFault(String partition, Selector leader) implements Fault {
 
     @Override
     public Declaration declaration() {
-        return Declaration.confined(PossibleEffects.of(Effect.ELECTION), new Requirement.Api(ApiKeys.ELECT_LEADERS));
+        return Declaration.confined(
+                PossibleEffects.of(Effect.ELECTION).with(PossibleEffects.Leadership.ofPartition(partition)),
+                new Requirement.Api(ApiKeys.ELECT_LEADERS));
     }
 
     @Override
@@ -147,7 +149,8 @@ public record ElectFault(String partition, Selector leader) implements Fault {
 
         @Override
         public Declaration declaration() {
-            return Declaration.confined(PossibleEffects.of(effect()));
+            return Declaration.confined(
+                    PossibleEffects.of(effect()).with(PossibleEffects.Leadership.ofPartition(partition)));
         }
 
         private Effect effect() {

@@ -138,6 +138,27 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
                 effect, direction, new OfGroup(ofGroup.group(), ofGroup.node().map(replacement)));
     }
 
+    /** Returns a copy with another transactional id in its filter, if it has a filter. */
+    public LinkFault mapTransactionalId(UnaryOperator<String> replacement) {
+        if (!(effect instanceof FrameEffect frames)) {
+            return this;
+        }
+        FrameEffect.FrameFilter old = frames.filter();
+        var filter = new FrameEffect.FrameFilter(
+                old.api(),
+                old.nth(),
+                old.count(),
+                old.clientId(),
+                old.partition(),
+                replacement.apply(old.transactionalId()),
+                old.percent());
+        return new LinkFault(
+                new FrameEffect(
+                        frames.action(), filter, frames.latency(), frames.jitter(), frames.error(), frames.topicId()),
+                direction,
+                links);
+    }
+
     /** Returns whether the fault can affect the requests with which records are written, read or replicated. */
     boolean affectsRecords() {
         return (!(links instanceof OfGroup ofGroup) || ofGroup.group().endsAtBrokers())

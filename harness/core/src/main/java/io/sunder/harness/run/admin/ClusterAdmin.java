@@ -205,7 +205,7 @@ public final class ClusterAdmin implements AutoCloseable {
                 "the features cannot be described", admin.describeFeatures().featureMetadata());
     }
 
-    private static <T> T await(String problem, KafkaFuture<T> future) throws InterruptedException {
+    static <T> T await(String problem, KafkaFuture<T> future) throws InterruptedException {
         try {
             return future.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {

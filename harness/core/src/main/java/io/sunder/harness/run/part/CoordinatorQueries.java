@@ -7,11 +7,9 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.read.OpenTransaction;
 import io.sunder.histories.history.write.HistoryRecorder;
-import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.ClientErrors;
 import io.sunder.workloads.client.CurrentPartitions;
 import io.sunder.workloads.client.PartitionNames;
-import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -100,7 +98,7 @@ public final class CoordinatorQueries {
                             partitions.stream(), (shared ? List.<TopicPartition>of() : offsetsPartitions()).stream())
                     .toList());
         }
-        String group = ClientDefaults.group(scenario.workload().get(Workload.CONSUMER));
+        String group = scenario.workload().group();
         if (topics.contains(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) {
             if (supported.test(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS)) {
                 recordStartOffsets(group, partitions);

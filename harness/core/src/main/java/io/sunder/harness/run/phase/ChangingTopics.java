@@ -7,7 +7,6 @@ import io.sunder.harness.run.admin.ShareGroupStart;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.PartitionName;
-import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.CurrentPartitions;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -28,9 +27,7 @@ final class ChangingTopics implements RunningTopics {
         WorkloadSettings workload = scenario.workload();
         boolean shares = workload.kind().coordinatorTopics().contains(Topic.SHARE_GROUP_STATE_TOPIC_NAME)
                 && workload.get(Workload.CONSUMERS) > 0;
-        this.shareGroup = shares
-                ? Optional.of(new ShareGroupStart(admin, ClientDefaults.group(workload.get(Workload.CONSUMER))))
-                : Optional.empty();
+        this.shareGroup = shares ? Optional.of(new ShareGroupStart(admin, workload.group())) : Optional.empty();
         this.specs = scenario.topics();
         this.planned = scenario.plannedPartitions();
         List<String> absent = new ArrayList<>(planned);

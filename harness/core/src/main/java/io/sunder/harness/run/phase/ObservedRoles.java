@@ -18,6 +18,7 @@ import io.sunder.harness.run.observe.ObserverConnection;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.InstanceNames;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ final class ObservedRoles implements Roles {
     private final List<String> racks;
     private final LinkMesh mesh;
     private final NodeBindings bindings;
+    private final WorkloadSettings workload;
 
     ObservedRoles(
             TestBed bed,
@@ -57,6 +59,7 @@ final class ObservedRoles implements Roles {
             Supplier<List<String>> partitions,
             NodeBindings bindings) {
         this.bindings = bindings;
+        this.workload = scenario.workload();
         this.brokers = bed.brokers();
         this.partitions = partitions;
         this.changeTimeout = scenario.cluster().defaults().roleTimeout();
@@ -183,11 +186,12 @@ final class ObservedRoles implements Roles {
 
     @Override
     public OptionalInt coordinator(CoordinatorRole role, String name) {
-        var type = switch (role) {
-            case GROUP -> FindCoordinatorRequest.CoordinatorType.GROUP;
-            case TRANSACTION -> FindCoordinatorRequest.CoordinatorType.TRANSACTION;
-        };
-        return majorityVote(broker -> broker.coordinator(type, name));
+        return majorityVote(broker -> switch (role) {
+            case GROUP -> broker.coordinator(FindCoordinatorRequest.CoordinatorType.GROUP, workload.actualGroup(name));
+            case TRANSACTION ->
+                broker.coordinator(
+                        FindCoordinatorRequest.CoordinatorType.TRANSACTION, workload.actualTransactionalId(name));
+        });
     }
 
     /** Queries brokers until a majority agrees, because an isolated broker returns stale metadata. */

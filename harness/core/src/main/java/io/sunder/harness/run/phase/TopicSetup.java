@@ -25,7 +25,6 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.adapter.AdapterHello;
-import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.GroupProtocol;
 import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
@@ -68,8 +67,7 @@ public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTop
         bed.mesh().registerTopicIds(topicIds);
         bed.trace().registerTopicIds(topicIds);
         admin.configureGroup(
-                ClientDefaults.group(scenario.workload().get(Workload.CONSUMER)),
-                scenario.workload().kind().groupSettings());
+                scenario.workload().group(), scenario.workload().kind().groupSettings());
         parts.prepare(scenario, admin);
         ClusterView view = awaitTopics();
         if (target.jvm().isEmpty()) {

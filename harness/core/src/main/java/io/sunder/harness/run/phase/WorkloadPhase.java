@@ -19,9 +19,11 @@ import io.sunder.harness.run.observe.RunSignals;
 import io.sunder.harness.run.observe.SuspensionDetector;
 import io.sunder.harness.run.phase.RunListener.LiveRun;
 import io.sunder.harness.run.plan.ExternalClients;
+import io.sunder.harness.run.plan.ForeignChanges;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunWorkload;
 import io.sunder.harness.run.plan.ScheduleFile;
+import io.sunder.harness.run.plan.UniqueNames;
 import io.sunder.harness.run.recovery.RecoveringCluster;
 import io.sunder.harness.run.recovery.Writability;
 import io.sunder.harness.run.trust.Seal;
@@ -223,7 +225,10 @@ public final class WorkloadPhase {
     private FaultScheduler newNemesis(RunSignals signals) {
         return new FaultScheduler(
                 scenario.schedule().entries(),
-                faults::prepare,
+                (fault, random) -> {
+                    ForeignChanges.requireListed(fault, scenario, created.created());
+                    return faults.prepare(UniqueNames.apply(fault, scenario), random);
+                },
                 roles,
                 signals,
                 journal.faultLog(),

@@ -39,11 +39,15 @@ public final class Privileges {
 
     /**
      * Returns the privileges of a scenario's text, without those that the user's overrides add. If the text is valid
-     * only with the overrides, such as more brokers, returns all privileges of the overridden scenario.
+     * only with the overrides, such as more brokers, returns all privileges of the overridden scenario. Its
+     * {@link ForeignChanges} always count, because {@code --target} does not say what may be changed.
      */
     public static List<Privilege> ofFile(String source, String text, Scenario overridden) {
         try {
-            return of(ScenarioFile.parse(source, text));
+            return Stream.concat(
+                            of(ScenarioFile.parse(source, text)).stream().filter(one -> one.kind() != Kind.CHANGE),
+                            ForeignChanges.of(overridden).stream())
+                    .toList();
         } catch (ScenarioException e) {
             return of(overridden);
         }
@@ -77,6 +81,7 @@ public final class Privileges {
         addSettings("producer", scenario.workload().get(Workload.PRODUCER));
         addSettings("consumer", scenario.workload().get(Workload.CONSUMER));
         scenario.faults().forEach(spec -> addFault("fault " + spec.id(), spec.fault()));
+        found.addAll(ForeignChanges.of(scenario));
     }
 
     /** The environment and the directory decide what a command runs, and the application gets the input files. */

@@ -89,7 +89,8 @@ public final class ScheduleFile {
                     RecordedSchedule.STEPS,
                     ScenarioWriter.steps(steps.withoutNemesis().withFaults(withManual)));
         }
-        return ScenarioWriter.text(scenario.withoutNemesis(), faults, more);
+        // A replay draws names of its own.
+        return planned.workload().names().removeFrom(ScenarioWriter.text(scenario.withoutNemesis(), faults, more));
     }
 
     /** Returns a specification for a manually injected fault, scheduled at its actual injection time. */

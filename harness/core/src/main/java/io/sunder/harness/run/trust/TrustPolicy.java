@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /**
  * Decides whether a scenario file may run. Nothing in a file or its directory shows whether the user wrote it or
  * downloaded it. So a file that has a {@link Privilege} runs only if it has this user's {@link Seal}, or with the
- * user's consent, wherever it is.
+ * user's consent, wherever it is. A {@linkplain Privilege.Kind#CHANGE change} of what others may use always needs the
+ * consent, and a file to which the user can give it.
  *
  * @param trusted whether the user gives consent now, with {@code --trust}
  * @param notices receives the list of privileges that are granted only because of {@code trusted}
@@ -41,6 +42,13 @@ public record TrustPolicy(Seal seal, boolean trusted, Consumer<String> notices) 
             return;
         }
         String list = Privilege.describe(privileges);
+        if (!Files.isRegularFile(Path.of(source)) && hasChanges(privileges)) {
+            throw new ScenarioException(
+                    source,
+                    "would change what its run has not created:\n" + list
+                            + "\nNothing was run. Only a file of your own may do that. To get one, run 'sunder run "
+                            + source + " --print > my.yaml'; that file then needs --trust");
+        }
         if (!trusted) {
             throw new ScenarioException(
                     source,
@@ -53,16 +61,21 @@ public record TrustPolicy(Seal seal, boolean trusted, Consumer<String> notices) 
         seal.rememberConsent(Path.of(source), withPrograms(text, privileges));
     }
 
-    /** Returns whether a scenario has privileges, and is neither in the library, nor sealed, nor accepted earlier. */
+    /** Returns whether a scenario would change topics or groups that its run has not created. */
+    public static boolean hasChanges(List<Privilege> privileges) {
+        return privileges.stream().anyMatch(one -> one.kind() == Privilege.Kind.CHANGE);
+    }
+
+    /** Returns whether a scenario has privileges that neither the library, nor a seal, nor an earlier consent covers. */
     public boolean needsConsent(String source, String text, List<Privilege> privileges) {
         if (privileges.isEmpty()) {
             return false;
         }
         Path file = Path.of(source);
         if (!Files.isRegularFile(file)) {
-            return !ScenarioLibrary.text(source).equals(Optional.of(text));
+            return hasChanges(privileges) || !ScenarioLibrary.text(source).equals(Optional.of(text));
         }
-        return !seal.isOwn(file, text, usesOwnDirectory(file, privileges))
+        return (hasChanges(privileges) || !seal.isOwn(file, text, usesOwnDirectory(file, privileges)))
                 && !seal.hasConsent(file, withPrograms(text, privileges));
     }
 

@@ -35,7 +35,7 @@ final class InputFeed implements InputWorker.Feed {
         this.running = running;
         this.input = application.reads().isEmpty()
                 ? new InputRecords(
-                        List.of(Input.of(Application.PROBE_TOPIC, Input.Template.DEFAULT)),
+                        List.of(Input.of(application.probeTopic(), Input.Template.DEFAULT)),
                         application.directory(),
                         Optional.empty(),
                         0)

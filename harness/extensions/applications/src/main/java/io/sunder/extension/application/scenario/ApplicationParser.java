@@ -54,7 +54,8 @@ public final class ApplicationParser {
                 text(workload, "bootstrap"),
                 inputs,
                 outputs,
-                workload.find("settle").map(YamlValue::duration));
+                workload.find("settle").map(YamlValue::duration),
+                Application.PROBE_TOPIC);
     }
 
     /** Returns the topics that a workload uses, even if its other keys are invalid. */

@@ -154,7 +154,9 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
     @Override
     public Declaration declaration() {
         return Declaration.confined(
-                PossibleEffects.of(Effect.REASSIGNMENT).with(PossibleEffects.Trait.OUTAGE),
+                PossibleEffects.of(Effect.REASSIGNMENT)
+                        .with(PossibleEffects.Leadership.ofPartition(partition))
+                        .with(PossibleEffects.Trait.OUTAGE),
                 new Requirement.Api(ApiKeys.ALTER_PARTITION_REASSIGNMENTS));
     }
 

@@ -95,7 +95,7 @@ public record ShuffleLeadersFault(String topic, Duration every, List<String> exc
     @Override
     public Declaration declaration() {
         return Declaration.confined(
-                PossibleEffects.of(Effect.ELECTION),
+                PossibleEffects.of(Effect.ELECTION).with(new PossibleEffects.Leadership(topic)),
                 new Requirement.Api(ApiKeys.ALTER_PARTITION_REASSIGNMENTS),
                 new Requirement.Api(ApiKeys.ELECT_LEADERS));
     }

@@ -75,7 +75,7 @@ public record ShuffleReplicasFault(String topic, Duration every, boolean alwaysC
     @Override
     public Declaration declaration() {
         return Declaration.confined(
-                PossibleEffects.of(Effect.REASSIGNMENT),
+                PossibleEffects.of(Effect.REASSIGNMENT).with(new PossibleEffects.Leadership(topic)),
                 new Requirement.Api(ApiKeys.ALTER_PARTITION_REASSIGNMENTS),
                 new Requirement.Api(ApiKeys.LIST_PARTITION_REASSIGNMENTS));
     }
