@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
@@ -53,13 +54,18 @@ public record Extent(
     /**
      * An election or a log truncation on one broker.
      *
-     * @param election true if the broker became leader, false if its log was truncated
      * @param broker the broker's node id
+     * @param epoch the leader epoch that an election began; empty for a truncation
      * @param timeNanos nanoseconds since the start of the history
      * @param text a description, for example {@code broker 3 truncated orders-0 from 64 to 0 at 14.3 s, when it became
      *     follower in epoch 1}
      */
-    public record Cause(boolean election, int broker, long timeNanos, String text) {}
+    public record Cause(int broker, OptionalLong epoch, long timeNanos, String text) {
+        /** Returns true if the broker became leader, and false if its log was truncated. */
+        public boolean election() {
+            return epoch.isPresent();
+        }
+    }
 
     /**
      * A leader whose acknowledgements arrived after the election of its successor.
@@ -106,7 +112,7 @@ public record Extent(
 
     /** Returns the election that decided, or else the first truncation. */
     public Optional<Cause> decisive() {
-        return causes.stream().min(Comparator.comparing(cause -> !cause.election));
+        return causes.stream().min(Comparator.comparing(cause -> !cause.election()));
     }
 
     /**
@@ -120,9 +126,9 @@ public record Extent(
         boolean loss = kind.isAcknowledgedLoss() || kind == AnomalyKind.VANISHED_READ;
         // If a deposed leader accepted the records, the election precedes them, and its truncation loses them.
         return causes.stream()
-                .filter(cause -> loss || (kind == AnomalyKind.COMMITTED_TRUNCATION && !cause.election))
+                .filter(cause -> loss || (kind == AnomalyKind.COMMITTED_TRUNCATION && !cause.election()))
                 .filter(cause -> cause.timeNanos >= fromNanos)
-                .min(Comparator.comparing((Cause cause) -> !cause.election).thenComparingLong(Cause::timeNanos))
+                .min(Comparator.comparing((Cause cause) -> !cause.election()).thenComparingLong(Cause::timeNanos))
                 .map(Cause::timeNanos)
                 .orElse(detectedNanos);
     }

@@ -212,12 +212,13 @@ public final class VerdictJson {
                 .put("shown-ms", extent.detectedNanos() / 1_000_000);
         extent.clients().forEach(client -> node.withArrayProperty("clients").add(client));
         for (Extent.Cause cause : extent.causes()) {
-            node.withArrayProperty("causes")
+            ObjectNode entry = node.withArrayProperty("causes")
                     .addObject()
                     .put("kind", cause.election() ? "election" : "truncation")
                     .put("broker", cause.broker())
                     .put("at-ms", cause.timeNanos() / 1_000_000)
                     .put("text", cause.text());
+            cause.epoch().ifPresent(epoch -> entry.put("epoch", epoch));
         }
     }
 

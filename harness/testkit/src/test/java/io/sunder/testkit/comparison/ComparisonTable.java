@@ -62,6 +62,10 @@ final class ComparisonTable {
     private final List<String> disagreements = new ArrayList<>();
     private final List<String> falsePasses = new ArrayList<>();
     private int mutants;
+    private long comparedCauses;
+    private long distinctCauses;
+    private long unnamedCauses;
+    private long wrongCauses;
 
     ComparisonTable() {
         Arrays.stream(Mechanism.values()).forEach(cause -> byCause.put(cause, new EpisodeCounts()));
@@ -92,6 +96,11 @@ final class ComparisonTable {
                 .filter(RulingPair::isFalsePass)
                 .findFirst()
                 .ifPresent(pair -> falsePasses.add(run.directory().path() + ": " + pair.explanation()));
+        CauseComparison blamed = run.comparison().causes();
+        comparedCauses += blamed.compared();
+        distinctCauses += blamed.distinct();
+        unnamedCauses += blamed.unnamed();
+        wrongCauses += blamed.wrong().size();
         mutants += run.mutated() ? 1 : 0;
         run.knownBugs().forEach(ticket -> knownBugs.merge(ticket, 1, Integer::sum));
         run.disagreements().forEach(line -> disagreements.add(run.directory().path() + ": " + line));
@@ -104,6 +113,11 @@ final class ComparisonTable {
     /** Returns the share of the episodes that removed records in which the checker left something undecided. */
     synchronized double undecidedPercent() {
         return withRemoval.undecidedPercent();
+    }
+
+    /** Returns the number of findings whose cause was compared. */
+    synchronized long comparedCauses() {
+        return comparedCauses;
     }
 
     synchronized List<String> disagreements() {
@@ -145,6 +159,13 @@ final class ComparisonTable {
             }
             text.append(String.format(Locale.ROOT, "%11d%n", wrongByRow.get(row)));
         });
+        text.append(String.format(
+                Locale.ROOT,
+                "%ncauses: %d findings blame %d elections or truncations, %d of them wrongly; %d findings name none%n",
+                comparedCauses,
+                distinctCauses,
+                wrongCauses,
+                unnamedCauses));
         disagreements.forEach(line -> text.append('\n').append(line));
         return text.toString();
     }

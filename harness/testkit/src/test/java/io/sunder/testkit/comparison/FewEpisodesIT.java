@@ -55,6 +55,7 @@ class FewEpisodesIT {
         System.out.println(table);
 
         assertThat(table.disagreements()).isEmpty();
+        assertThat(table.comparedCauses()).isPositive();
         assertThat(Mechanism.values())
                 .filteredOn(cause -> table.episodesWithRemovalBy(cause) > 0)
                 .hasSizeGreaterThanOrEqualTo(4);

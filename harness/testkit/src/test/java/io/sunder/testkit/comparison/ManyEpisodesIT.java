@@ -45,6 +45,7 @@ class ManyEpisodesIT {
     void noRulingContradictsTheOracle() throws Exception {
         compare("fixed", FIRST_SEED, EPISODES);
         assertThat(table.disagreements()).isEmpty();
+        assertThat(table.comparedCauses()).as("compared causes").isGreaterThan(EPISODES);
         assertThat(table.undecidedPercent()).as("percent undecided").isLessThan(5);
         for (Mechanism cause : EnumSet.complementOf(EnumSet.of(Mechanism.FORBIDDEN))) {
             assertThat(table.episodesWithRemovalBy(cause)).as(cause.label()).isGreaterThanOrEqualTo(EPISODES / 20);

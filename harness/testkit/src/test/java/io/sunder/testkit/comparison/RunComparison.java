@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 
 /**
  * Checks the history of a run, and pairs each finding on a lost record, a rewind or a skip with the oracle's ruling.
+ * It also compares their causes.
  */
 public final class RunComparison {
     private static final Set<AnomalyKind> LOSSES =
@@ -42,6 +43,7 @@ public final class RunComparison {
 
     private final RunTruth truth;
     private final Verdict verdict;
+    private final CauseComparison causes;
     private final List<Finding> findings = Collections.synchronizedList(new ArrayList<>());
     private final Set<Finding> paired = Collections.newSetFromMap(new IdentityHashMap<>());
     private final List<RulingPair> pairs = new ArrayList<>();
@@ -56,6 +58,7 @@ public final class RunComparison {
                         HistoryIndex.of(HistorySource.of(history).requiring(Requirements.CONTRACT)),
                         finding -> !findings.add(finding))
                 .verdict();
+        causes = new CauseComparison(verdict);
         Map<String, List<Finding>> losses = findings.stream()
                 .filter(finding -> LOSSES.contains(finding.kind()))
                 .collect(Collectors.groupingBy(finding -> finding.example().partition() + " value "
@@ -70,6 +73,7 @@ public final class RunComparison {
     private void pair(RecordFate fate, Map<String, List<Finding>> losses) {
         String name = fate.partition() + " value " + fate.value();
         List<Finding> found = losses.getOrDefault(name, List.of());
+        found.forEach(finding -> causes.compare(finding, fate.culprits()));
         if (fate.removal().isPresent() || !found.isEmpty()) {
             boolean evident = fate.acknowledged() && fate.survival() == Survival.LOST && counts().undecided() == 0;
             CheckerAnswer answer = answer(fate.partition(), found);
@@ -119,6 +123,7 @@ public final class RunComparison {
     private void pair(ConsumerStep step) {
         List<Finding> found =
                 findings.stream().filter(finding -> concerns(finding, step)).toList();
+        found.forEach(finding -> causes.compare(finding, step.culprits()));
         String name = step.partition() + " from offset " + step.fromOffset() + " to " + step.toOffset() + " at event "
                 + step.event();
         pairs.add(new RulingPair(
@@ -186,6 +191,10 @@ public final class RunComparison {
                         .orElse("");
     }
 
+    CauseComparison causes() {
+        return causes;
+    }
+
     List<RulingPair> pairs() {
         return pairs;
     }
@@ -248,6 +257,10 @@ public final class RunComparison {
                 .forEach((kind, wrong) -> lines.add(kind + " (" + wrong.size() + " times); first: "
                         + wrong.get(0).explanation()));
         wrongCount().ifPresent(lines::add);
+        if (!causes.wrong().isEmpty()) {
+            lines.add("cause (" + causes.wrong().size() + " times); first: "
+                    + causes.wrong().getFirst());
+        }
         return lines;
     }
 }

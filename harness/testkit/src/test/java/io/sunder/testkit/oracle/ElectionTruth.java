@@ -27,6 +27,10 @@ final class ElectionTruth {
         long nanos() {
             return first.nanos();
         }
+
+        Culprit asCulprit() {
+            return new Culprit.ElectedWithout(leader(), first.epoch());
+        }
     }
 
     private final String partition;
@@ -124,6 +128,7 @@ final class ElectionTruth {
             boolean held = reign.first.epoch() == entry.content.epoch() || holds(reign, entry);
             if (present && !held && entry.cleanupBy(reign.nanos()).isEmpty()) {
                 entry.losses.add(new Removal(reign.nanos(), rule(reign, entry)));
+                entry.elections.add(reign.asCulprit());
             } else if (present && held) {
                 markDroppedByLeader(reign, entry);
             }
@@ -141,9 +146,12 @@ final class ElectionTruth {
                 .filter(later -> later > entry.content.epoch())
                 .min()
                 .orElse(tree.endOffset(finalLeader()) <= entry.offset() ? Integer.MAX_VALUE : -1);
-        entry.branch = reigns.stream()
+        List<Reign> possible = reigns.stream()
                 .filter(reign -> entry.cleanupBy(reign.nanos()).isPresent())
                 .filter(reign -> entry.content.epoch() < reign.first.epoch() && reign.first.epoch() <= epoch)
+                .toList();
+        possible.forEach(reign -> entry.elections.add(reign.asCulprit()));
+        entry.branch = possible.stream()
                 .map(reign -> new Removal(reign.nanos(), rule(reign, entry)))
                 .min(Comparator.comparing(removal -> removal.truth().isForbidden()));
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -74,6 +75,9 @@ final class LogEntry {
 
     /** The losses, by time. A later leader may have restored the entry. */
     final List<Removal> losses = new ArrayList<>();
+
+    /** The elections that caused its losses, or its {@link #branch}. */
+    final List<Culprit> elections = new ArrayList<>();
 
     /** The first time that retention, compaction or a deletion removed it from a replica, and was entitled to. */
     Optional<Removal> cleanup = Optional.empty();
@@ -146,6 +150,15 @@ final class LogEntry {
     /** Returns the ruling on its cleanup, if that happened by a time. */
     Optional<Truth> cleanupBy(long nanos) {
         return cleanup.filter(removal -> removal.nanos <= nanos).map(Removal::truth);
+    }
+
+    /** Returns the elections that removed it, and its removals from the replicas. */
+    Stream<Culprit> culprits() {
+        return Stream.concat(
+                elections.stream(),
+                holdings.stream()
+                        .filter(held -> held.untilNanos != NEVER)
+                        .map(held -> new Culprit.Dropped(held.node, held.untilNanos)));
     }
 
     /** Returns the strictest ruling on its losses up to a time. */

@@ -150,7 +150,11 @@ final class PartitionTruth {
         if (survival == Survival.LOST && acks.containsKey(value) && isObscured(acks.get(value))) {
             survival = Survival.CLEANED_OR_LOST;
         }
-        return new RecordFate(partition, value, acks.containsKey(value), survival, truth);
+        List<Culprit> culprits = seen.stream()
+                .flatMap(copy -> Stream.concat(Stream.of(copy), copy.markers(Kind.COMMIT).stream()))
+                .flatMap(LogEntry::culprits)
+                .toList();
+        return new RecordFate(partition, value, acks.containsKey(value), survival, truth, culprits);
     }
 
     /**
@@ -211,7 +215,19 @@ final class PartitionTruth {
                     .forEach(passed -> withheld.put(passed.content.value(), found)));
             withhold(from, next, step.nanos());
         }
-        truth.ifPresent(found -> steps.add(new ConsumerStep(partition, step.event(), from, to, found)));
+        List<Culprit> culprits = to <= from && step.from().isPresent()
+                ? culprits(entry(step.from().get()))
+                : List.of();
+        truth.ifPresent(found -> steps.add(new ConsumerStep(partition, step.event(), from, to, found, culprits)));
+    }
+
+    /** A consumer's position lies behind its last record, and may lie behind later markers and aborted records. */
+    private List<Culprit> culprits(LogEntry last) {
+        Stream<LogEntry> invisible =
+                tree.between(last.offset(), Long.MAX_VALUE).stream().filter(later -> later.visibleNanos() == NEVER);
+        return Stream.concat(last.culprits(), invisible.flatMap(later -> later.elections.stream()))
+                .distinct()
+                .toList();
     }
 
     /**

@@ -33,9 +33,19 @@ public record RunTruth(List<RecordFate> records, List<ConsumerStep> steps, boole
         LOST
     }
 
-    /** What became of a value. {@code removal} is the strictest ruling on it, and is empty if it was never missing. */
+    /**
+     * What became of a value.
+     *
+     * @param removal the strictest ruling on it; empty if it was never missing
+     * @param culprits those of its copies and of their commit markers
+     */
     public record RecordFate(
-            String partition, long value, boolean acknowledged, Survival survival, Optional<Truth> removal) {}
+            String partition,
+            long value,
+            boolean acknowledged,
+            Survival survival,
+            Optional<Truth> removal,
+            List<Culprit> culprits) {}
 
     /**
      * Two successive records of a consumer.
@@ -43,8 +53,10 @@ public record RunTruth(List<RecordFate> records, List<ConsumerStep> steps, boole
      * @param event the index of the history event that completed the second poll
      * @param fromOffset -1 after a seek to the beginning
      * @param toOffset equal to {@code fromOffset} if the poll failed because the log was truncated
+     * @param culprits for a rewind, those of the entries that the consumer's position may have been behind
      */
-    public record ConsumerStep(String partition, long event, long fromOffset, long toOffset, Truth truth) {
+    public record ConsumerStep(
+            String partition, long event, long fromOffset, long toOffset, Truth truth, List<Culprit> culprits) {
         public boolean isRewind() {
             return toOffset <= fromOffset;
         }

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -245,7 +246,11 @@ public final class ReplicaTimeline {
                 from,
                 to,
                 exact,
-                new Cause(false, report.broker, report.time, "broker " + report.broker + " " + description));
+                new Cause(
+                        report.broker,
+                        OptionalLong.empty(),
+                        report.time,
+                        "broker " + report.broker + " " + description));
     }
 
     /** Describes a role change in which a broker became leader. */
@@ -253,8 +258,8 @@ public final class ReplicaTimeline {
         boolean unclean = elections.stream()
                 .anyMatch(change -> change.unclean() && change.after().epoch() == start.epoch);
         return new Cause(
-                true,
                 start.broker,
+                OptionalLong.of(start.epoch),
                 start.time,
                 "broker " + start.broker + " became leader of " + partition + (unclean ? " by an unclean election" : "")
                         + " in epoch " + start.epoch + " at " + seconds(start.time) + ", with log end offset "
