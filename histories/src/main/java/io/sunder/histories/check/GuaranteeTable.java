@@ -185,7 +185,7 @@ final class GuaranteeTable {
             // Records that a permitted loss may have removed or hidden need no decision: either fate is legal.
             return new GuaranteeResult(guarantee, Status.ALLOWED, allowed.get(), gaps);
         } else if (guarantee == Guarantee.DURABILITY && result.records().undecided() > 0) {
-            String records = GuaranteeText.counted(result.records().undecided(), "acknowledged record");
+            String records = result.records().describe(result.records().undecided());
             return new GuaranteeResult(guarantee, Status.UNDECIDED, "no read shows what became of " + records, gaps);
         }
         return unbroken(guarantee, gaps);
@@ -239,7 +239,10 @@ final class GuaranteeTable {
             };
         }
         return switch (guarantee) {
-            case DURABILITY, NO_DUPLICATES -> new Gap("writes", "no acknowledged record was read back");
+            case DURABILITY, NO_DUPLICATES ->
+                new Gap(
+                        "writes",
+                        "no " + (result.records().onlySent() > 0 ? "sent" : "acknowledged") + " record was read back");
             case ORDER -> new Gap("writes", "no record was sent after another of its partition");
             case MONOTONIC_READS -> new Gap("reads", "no consumer kept a position while the log could change");
             case CONSISTENT_READS -> new Gap("reads", "no record was both sent and read, or read twice");

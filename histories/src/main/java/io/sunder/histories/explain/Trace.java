@@ -7,6 +7,7 @@ import io.sunder.histories.check.position.PositionTracker;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.explain.RecordFinder.Subject;
+import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.PartitionName;
@@ -17,6 +18,8 @@ import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.read.OpenOperation;
 import io.sunder.histories.history.read.ValueIds;
+import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import it.unimi.dsi.fastutil.longs.LongSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +42,11 @@ final class Trace implements HistoryVisitor {
     private final Sample endOffsets = new Sample(2, 1, "end-offset responses that include the record");
     private final Sample shortEndOffsets = new Sample(3, 2, "end-offset responses that exclude the record");
     private final long highestOffset;
+    private final Acks usualAcks;
+
+    /** The values that were sent with {@code acks=0}. */
+    private final LongSet onlySent = new LongOpenHashSet();
+
     private final Optional<PartitionFinalRead> finalRead;
     private long finalReadTime;
     private long lastTime;
@@ -48,6 +56,7 @@ final class Trace implements HistoryVisitor {
         this.subject = subject;
         this.values = history.values();
         this.clients = history.clients();
+        this.usualAcks = history.contracts(subject.partitionName()).weakest().acks();
         this.finalRead = history.finalRead(subject.partition());
         this.polls = new PollTrace(subject, this::describeValue, clients, finalRead);
         this.positions = new PositionTracker(new Consumers(), history.partitionIds(), history.faults(), polls);
@@ -91,6 +100,9 @@ final class Trace implements HistoryVisitor {
             if (event.sendPartition(i) == subject.partition()
                     && subject.values().contains(event.sendValue(i))) {
                 operation.note(event.sendPartition(i), i, event.sendValue(i));
+                if (event.acks().orElse(usualAcks) == Acks.NONE) {
+                    onlySent.add(event.sendValue(i));
+                }
                 String txn = event.kind() == OperationKind.TXN
                         ? " in a transaction" + (event.sends() == 1 ? "" : " with " + (event.sends() - 1) + " more")
                         : "";
@@ -129,7 +141,7 @@ final class Trace implements HistoryVisitor {
         long offset = event.offsetOfSent(subject.partition(), value);
         return switch (event.type()) {
             case OK ->
-                (txn ? "committed " : "received the acknowledgement of ")
+                (txn ? "committed " : onlySent.contains(value) ? "has sent " : "received the acknowledgement of ")
                         + describeValue(value)
                         + (offset == Event.UNKNOWN_OFFSET ? ", without an offset" : " at offset " + offset);
             case FAIL ->

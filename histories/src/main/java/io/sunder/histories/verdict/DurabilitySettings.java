@@ -1,5 +1,6 @@
 package io.sunder.histories.verdict;
 
+import io.sunder.histories.history.StrictJson.OmittedIfEmpty;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -10,16 +11,18 @@ import java.util.stream.Stream;
  * order, if topics, producers or runs differ, or if a setting was changed. It is empty if the history does not say.
  *
  * @param smallestIsr the size of the smallest ISR with which a record was acknowledged, if one was observed
+ * @param permittingLoss those that permit a loss at the injected faults, such as {@code acks=1}
  */
 public record DurabilitySettings(
         List<Integer> replicationFactor,
         List<Integer> minInsyncReplicas,
         List<String> acks,
         List<Boolean> uncleanLeaderElection,
-        Optional<Integer> smallestIsr) {
+        Optional<Integer> smallestIsr,
+        @OmittedIfEmpty List<String> permittingLoss) {
     /** The settings of a history that Sunder did not record. */
     public static final DurabilitySettings NONE =
-            new DurabilitySettings(List.of(), List.of(), List.of(), List.of(), Optional.empty());
+            new DurabilitySettings(List.of(), List.of(), List.of(), List.of(), Optional.empty(), List.of());
 
     /** Returns the values of both, and the smaller ISR. */
     public DurabilitySettings plus(DurabilitySettings other) {
@@ -28,7 +31,8 @@ public record DurabilitySettings(
                 union(minInsyncReplicas, other.minInsyncReplicas),
                 union(acks, other.acks),
                 union(uncleanLeaderElection, other.uncleanLeaderElection),
-                Stream.concat(smallestIsr.stream(), other.smallestIsr.stream()).reduce(Math::min));
+                Stream.concat(smallestIsr.stream(), other.smallestIsr.stream()).reduce(Math::min),
+                union(permittingLoss, other.permittingLoss));
     }
 
     private static <T extends Comparable<T>> List<T> union(List<T> some, List<T> others) {

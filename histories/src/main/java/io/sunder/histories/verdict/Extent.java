@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * @param causes the truncations and the election that removed the offsets, by time; empty if the history records none
  * @param clients the names of the readers that went back, in alphabetical order; empty for other findings
  * @param replacedLeader present if a leader acknowledged some of these lost records after the election of its successor
+ * @param onlySent whether the records were all sent with {@code acks=0}, so that no broker has acknowledged them
  */
 public record Extent(
         String partition,
@@ -30,7 +31,8 @@ public record Extent(
         long detectedNanos,
         List<Cause> causes,
         List<String> clients,
-        Optional<ReplacedLeader> replacedLeader) {
+        Optional<ReplacedLeader> replacedLeader,
+        boolean onlySent) {
     private static final int MAX_LISTED_RANGES = 4;
 
     /**
@@ -107,7 +109,7 @@ public record Extent(
             long toNanos,
             long detectedNanos,
             List<Cause> causes) {
-        this(partition, count, offsets, fromNanos, toNanos, detectedNanos, causes, List.of(), Optional.empty());
+        this(partition, count, offsets, fromNanos, toNanos, detectedNanos, causes, List.of(), Optional.empty(), false);
     }
 
     /** Returns the election that decided, or else the first truncation. */
@@ -164,12 +166,16 @@ public record Extent(
         String records = (count == 1 ? " record of " : " records of ") + partition;
         String summary = number + " " + kind.json() + (count == 1 ? " anomaly in " : " anomalies in ") + partition;
         if (kind.isAcknowledgedLoss()) {
-            summary = number + " acknowledged" + records + (count == 1 ? " is missing" : " are missing");
+            summary = number + " " + acknowledged() + records + (count == 1 ? " is missing" : " are missing");
         } else if (kind == AnomalyKind.VANISHED_READ) {
             summary =
                     number + records + (count == 1 ? " was read and is now missing" : " were read and are now missing");
         }
         return offsets.isEmpty() ? summary : summary + ": " + describeOffsets("offset");
+    }
+
+    private String acknowledged() {
+        return onlySent ? "sent" : "acknowledged";
     }
 
     /** Returns a text such as {@code 1 of the 518 lost records is missing from orders-0: offset 660}. */
@@ -217,7 +223,7 @@ public record Extent(
                 ? "at " + seconds(fromNanos)
                 : "from " + seconds(fromNanos) + " to " + seconds(toNanos);
         if (kind.isAcknowledgedLoss() || kind == AnomalyKind.VANISHED_READ) {
-            return (kind.isAcknowledgedLoss() ? "acknowledged " : "read ") + span + ", loss confirmed at "
+            return (kind.isAcknowledgedLoss() ? acknowledged() : "read") + " " + span + ", loss confirmed at "
                     + seconds(detectedNanos);
         }
         if (kind.concernsApplication()) {

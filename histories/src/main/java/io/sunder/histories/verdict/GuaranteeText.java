@@ -196,13 +196,13 @@ public final class GuaranteeText {
         return records.lost() == 0 && records.acknowledged() > 0 && durability.status() != Status.UNDECIDED
                 ? Optional.of(
                         records.acknowledged() == 1
-                                ? "the one acknowledged record was not lost"
-                                : "none of " + counted(records.acknowledged(), "acknowledged record") + " was lost")
+                                ? "the one " + records.noun() + " was not lost"
+                                : "none of " + records.describe(records.acknowledged()) + " was lost")
                 : Optional.empty();
     }
 
     private static String part(long count, RecordCounts records) {
-        return String.format(Locale.ROOT, "%,d of ", count) + counted(records.acknowledged(), "acknowledged record");
+        return String.format(Locale.ROOT, "%,d of ", count) + records.describe(records.acknowledged());
     }
 
     /** Returns the settings and faults that permit some findings. */

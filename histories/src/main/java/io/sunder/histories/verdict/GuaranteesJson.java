@@ -16,8 +16,8 @@ public final class GuaranteesJson {
     private GuaranteesJson() {}
 
     /**
-     * Adds the fields {@code headline}, {@code allowed-by}, {@code waived}, {@code effective} and {@code guarantees} to
-     * an object.
+     * Adds the fields {@code headline}, {@code allowed-by}, {@code waived}, {@code effective}, {@code faultless} and
+     * {@code guarantees} to an object.
      */
     public static void write(Guarantees guarantees, ObjectNode parent) {
         parent.put("headline", guarantees.headline());
@@ -29,6 +29,9 @@ public final class GuaranteesJson {
                 .forEach(missing -> parent.withArrayProperty("waived").add(missing));
         if (!guarantees.settings().equals(DurabilitySettings.NONE)) {
             parent.set("effective", StrictJson.MAPPER.valueToTree(guarantees.settings()));
+        }
+        if (guarantees.faultless()) {
+            parent.put("faultless", true);
         }
         RecordCounts records = guarantees.records();
         ObjectNode all = parent.putObject("guarantees");
@@ -42,6 +45,9 @@ public final class GuaranteesJson {
                         .put("forbidden", records.forbidden())
                         .put("lost-after-read", records.lostAfterRead())
                         .put("undecided", records.undecided());
+                if (records.onlySent() > 0) {
+                    node.put("only-sent", records.onlySent());
+                }
             }
             result.gaps()
                     .forEach(gap -> node.withArrayProperty("not-checked")
@@ -72,10 +78,12 @@ public final class GuaranteesJson {
                         counts.path("lost").asLong(0),
                         counts.path("forbidden").asLong(0),
                         counts.path("lost-after-read").asLong(0),
-                        counts.path("undecided").asLong(0)),
+                        counts.path("undecided").asLong(0),
+                        counts.path("only-sent").asLong(0)),
                 results,
                 StrictJson.list(parent, "waived", String.class),
-                StrictJson.field(parent, "effective", DurabilitySettings.class).orElse(DurabilitySettings.NONE));
+                StrictJson.field(parent, "effective", DurabilitySettings.class).orElse(DurabilitySettings.NONE),
+                parent.path("faultless").asBoolean(false));
     }
 
     private static GuaranteeResult read(Guarantee guarantee, JsonNode node) {

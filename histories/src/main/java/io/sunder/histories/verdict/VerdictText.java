@@ -285,12 +285,13 @@ public final class VerdictText {
 
     private void outages(Verdict verdict) {
         String limit = grouped(verdict.unavailableLimitMs()) + " ms";
+        String success = verdict.guarantees().records().onlySent() > 0 ? "a successful send" : "an acknowledged send";
         if (verdict.availability().values().stream()
                 .allMatch(each -> each.windows().isEmpty())) {
-            line("Availability: no partition went longer than " + limit + " without an acknowledged send");
+            line("Availability: no partition went longer than " + limit + " without " + success);
             return;
         }
-        line("Availability (periods without an acknowledged send, longer than " + limit + ")");
+        line("Availability (periods without " + success + ", longer than " + limit + ")");
         for (Map.Entry<String, Availability> entry : verdict.availability().entrySet()) {
             Availability value = entry.getValue();
             String windows = value.windows().stream()

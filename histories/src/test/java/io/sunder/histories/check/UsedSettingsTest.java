@@ -44,7 +44,8 @@ class UsedSettingsTest extends HistoryCases {
         Verdict verdict = HistoryCheck.check(Files.write(file, lines));
 
         assertEquals(
-                new DurabilitySettings(List.of(3), List.of(1), List.of("1"), List.of(false), Optional.of(isr)),
+                new DurabilitySettings(
+                        List.of(3), List.of(1), List.of("1"), List.of(false), Optional.of(isr), List.of()),
                 verdict.guarantees().settings());
         assertEquals(List.of("x is not in effect"), verdict.warnings());
     }

@@ -63,7 +63,7 @@ class AbruptTerminationIT {
                 boolean atWork = random.nextInt(4) > 0;
                 if (atWork) {
                     await().atMost(90, SECONDS)
-                            .until(() -> sunder.output().contains("sends acknowledged")
+                            .until(() -> sunder.output().contains("sends succeeded")
                                     || !sunder.handle().isAlive());
                 }
                 long moment = 100L + random.nextInt(MAX_DELAY_MS);
@@ -128,7 +128,7 @@ class AbruptTerminationIT {
         if (!sunder.handle().isAlive()) {
             count("over before");
         } else if (signal.equals("KILL")) {
-            boolean recording = sunder.output().contains("sends acknowledged")
+            boolean recording = sunder.output().contains("sends succeeded")
                     && !sunder.output().contains("final ");
             long killed = System.currentTimeMillis();
             sunder.handle().destroyForcibly();

@@ -69,7 +69,7 @@ class InterruptedRunIT {
         Files.writeString(folder.resolve("still.yaml"), "{name: still, target: target-broker, time-limit: 9s}");
         try (SunderProcess sunder =
                 SunderProcess.start(folder, "run", "still.yaml", "--verbose", SunderProcess.LIGHT)) {
-            awaitOutput(sunder, "sends acknowledged");
+            awaitOutput(sunder, "sends succeeded");
             sunder.signal("STOP");
             SECONDS.sleep(4);
             sunder.signal("CONT");

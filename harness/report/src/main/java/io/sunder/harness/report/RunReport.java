@@ -471,6 +471,7 @@ public final class RunReport {
                 .flatMap(HistoryHeader::started)
                 .or(logs::start)
                 .ifPresent(start -> data.put("started", start.toEpochMilli()));
+        data.put("sendSuccess", verdict.guarantees().records().onlySent() > 0 ? "sent" : "acknowledged");
         data.put("faults", faults);
         data.putAll(trace.json());
         data.put("outages", outages);

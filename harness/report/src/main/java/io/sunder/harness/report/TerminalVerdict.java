@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * Summarizes a verdict for the terminal: the answer, the guarantees that did not simply hold, the cause, and the cost
@@ -40,7 +39,7 @@ public final class TerminalVerdict {
     private static final int MAX_UNCHECKED = 3;
     private static final int MAX_CLEANED_TOPICS = 2;
     private static final int MAX_COSTS = 3;
-    private static final int MAX_KINDS_LENGTH = 20;
+    private static final int MAX_LABEL_LENGTH = 30;
 
     private final Verdict verdict;
     private final TerminalSummary summary;
@@ -197,7 +196,7 @@ public final class TerminalVerdict {
                 .sorted(Comparator.comparingDouble(FaultImpact::costMs).reversed())
                 .limit(MAX_COSTS)
                 .sorted(Comparator.comparingLong(row -> row.faults().get(0).beginNanos()))
-                .forEach(row -> rows.add(costs(row)));
+                .forEach(row -> rows.addAll(costs(row)));
         if (!rows.isEmpty()) {
             rows.add(0, List.of("faults", "no writes", "no reads", "p99", "failed sends"));
             ImpactText.aligned(rows, rows.get(0).size()).forEach(line -> summary.addInFull("cost", line));
@@ -207,17 +206,26 @@ public final class TerminalVerdict {
         }
     }
 
-    private static List<String> costs(FaultImpact row) {
-        String kinds = row.faults().stream().map(FaultSummary::kind).distinct().collect(Collectors.joining(", "));
-        String faults = kinds.length() <= MAX_KINDS_LENGTH || row.faults().size() == 1
-                ? kinds
-                : counted(row.faults().size(), "fault");
-        return List.of(
-                faults + " at " + Extent.seconds(row.faults().get(0).beginNanos()),
+    /** Returns the rows for some overlapping faults. The names that do not fit beside the figures precede them. */
+    private static List<List<String>> costs(FaultImpact row) {
+        String time = " at " + Extent.seconds(row.faults().get(0).beginNanos());
+        List<List<String>> rows = new ArrayList<>();
+        String names = "";
+        for (String kind :
+                row.faults().stream().map(FaultSummary::kind).distinct().toList()) {
+            if (!names.isEmpty() && (names + ", " + kind + time).length() > MAX_LABEL_LENGTH) {
+                rows.add(List.of(names + ",", "", "", "", ""));
+                names = "";
+            }
+            names += (names.isEmpty() ? "" : ", ") + kind;
+        }
+        rows.add(List.of(
+                names + time,
                 ImpactText.length(row.writeOutage()),
                 ImpactText.length(row.readOutage()),
                 row.latency().map(sends -> FaultImpact.time(sends.p99Ms())).orElse("-"),
-                String.format(Locale.ROOT, "%,d", row.failedSends()));
+                String.format(Locale.ROOT, "%,d", row.failedSends())));
+        return rows;
     }
 
     private static Colour colour(Status status) {

@@ -35,7 +35,7 @@ class Charts {
     if (report.data.onlyLogsHaveTimes) return this.zoom();
     this.quantiles(times);
     this.latencies(times);
-    const rates = [['ok', 'acknowledged', 'good'], ['read', 'read', 'b1'], ['info', 'outcome unknown', 'warn'], ['fail', 'failed', 'faint']];
+    const rates = [['ok', report.data.sendSuccess, 'good'], ['read', 'read', 'b1'], ['info', 'outcome unknown', 'warn'], ['fail', 'failed', 'faint']];
     this.chart('Records per second', 110, [times, ...rates.map(([name]) => counts[name].map(count => count * 1000 / step))],
       rates.map(([, label, colour]) => ({label, colour})));
     if (partition && counts.read.some(Boolean)) {
@@ -74,7 +74,7 @@ class Charts {
     const chart = this.chart('Send latency in ms, by completion time', 150, [times, report.data.slowest.map(ms => ms || null)],
       [{label: 'slowest', colour: 'rule'}], {
         ...latencyAxis(report.data.slowest),
-        keys: [['acknowledged', 'dot'], ['failed or unknown', 'faint'], ['allowed anomaly', 'warn'], ['violation', 'bad']],
+        keys: [[report.data.sendSuccess, 'dot'], ['failed or unknown', 'faint'], ['allowed anomaly', 'warn'], ['violation', 'bad']],
         draw: drawn => this.drawDots(drawn),
       });
     chart.root.id = 'latencies';

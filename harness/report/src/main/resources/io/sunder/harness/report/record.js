@@ -2,7 +2,7 @@
 // The Record tab: everything that happened to one record, in time order.
 
 const OUTCOMES = {
-  'ok': 'the send is acknowledged', 'fail': 'the send fails, with no effect', 'info': 'the outcome of the send is unknown',
+  'fail': 'the send fails, with no effect', 'info': 'the outcome of the send is unknown',
   'ok-txn': 'its transaction commits', 'fail-txn': 'its transaction aborts', 'info-txn': 'the outcome of its transaction is unknown',
 };
 
@@ -46,7 +46,7 @@ class RecordTrace {
     const where = step => step.offset < 0 ? '' : ' at offset ' + step.offset;
     return [
       sent && [sent.at, `${sent.client} sends value ${value}`],
-      completed && [completed.at, OUTCOMES[outcome] + where(completed) + (error && ': ' + error)],
+      completed && [completed.at, (OUTCOMES[outcome] ?? `the record is ${report.data.sendSuccess}`) + where(completed) + (error && ': ' + error)],
       firstRead && [firstRead.at, `${firstRead.client} reads it${where(firstRead)}`],
       lastRead && [lastRead.at, `${lastRead.client} reads it${where(lastRead)}, the last of ${reads} reads`],
     ].filter(Boolean).map(step => [...step, 'strong']);
@@ -56,7 +56,7 @@ class RecordTrace {
   otherSteps(record) {
     return report.data.records.filter(other => other !== record && other.key === record.key && other.offset === record.offset && other.offset >= 0)
       .flatMap(({value, offset, outcome, completed, firstRead}) => [
-        outcome.startsWith('ok') && [completed.at, `another record, value ${value}, is acknowledged at offset ${offset}`],
+        outcome.startsWith('ok') && [completed.at, `another record, value ${value}, is ${report.data.sendSuccess} at offset ${offset}`],
         firstRead && [firstRead.at, `${firstRead.client} reads another record, value ${value}, at offset ${firstRead.offset}`],
       ]).filter(Boolean);
   }

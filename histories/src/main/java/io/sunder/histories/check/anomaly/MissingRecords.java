@@ -14,6 +14,7 @@ import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.RequestedDeletions;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
@@ -150,9 +151,11 @@ public final class MissingRecords {
 
     private void count() {
         long served = 0;
+        long onlySent = 0;
         RecordCounts others = RecordCounts.NONE;
         for (int row = 0; row < records.size(); row++) {
             if (records.acked(row) && !records.isCopy(row)) {
+                onlySent += partition.evidence().acks(row) == Acks.NONE ? 1 : 0;
                 switch (fates.of(row)) {
                     case SERVED -> served++;
                     case DELETED -> others = others.plus(new RecordCounts(1, 0, 0, 0, 0));
@@ -164,7 +167,7 @@ public final class MissingRecords {
                 }
             }
         }
-        report.add(others.plus(new RecordCounts(served, 0, 0, 0, 0)));
+        report.add(others.plus(new RecordCounts(served, 0, 0, 0, 0, onlySent)));
         report.compared(Guarantee.DURABILITY, served, "record");
     }
 
@@ -232,10 +235,11 @@ public final class MissingRecords {
 
     private String describe(int row) {
         String seen;
+        String acknowledged = partition.evidence().acks(row) == Acks.NONE ? "sent" : "acknowledged";
         if (records.wasRead(row)) {
-            seen = records.acked(row) ? "acknowledged and read" : "read";
+            seen = records.acked(row) ? acknowledged + " and read" : "read";
         } else {
-            seen = records.acked(row) ? "acknowledged" : "sent, in a transaction that must have committed,";
+            seen = records.acked(row) ? acknowledged : "sent, in a transaction that must have committed,";
         }
         long offset = records.offset(row);
         return "value " + partition.value(row) + " was " + seen

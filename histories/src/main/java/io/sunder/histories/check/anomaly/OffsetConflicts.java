@@ -10,6 +10,7 @@ import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -165,8 +166,8 @@ final class OffsetConflicts {
     /** Describes how a value was observed at an offset. It may also have been observed at another. */
     private String describeObservation(int row) {
         String read = records.wasRead(row) ? "read in " + partition.at(records.firstRead(row)) : "";
-        String acked =
-                records.isAcknowledgedOccurrence(row) ? "acknowledged in " + partition.at(records.completed(row)) : "";
+        String verb = partition.evidence().acks(row) == Acks.NONE ? "sent in " : "acknowledged in ";
+        String acked = records.isAcknowledgedOccurrence(row) ? verb + partition.at(records.completed(row)) : "";
         String elsewhere =
                 records.isCopy(row) ? ", and first observed at offset " + records.offset(records.original(row)) : "";
         return "value " + partition.value(row) + " was " + acked + (acked.isEmpty() || read.isEmpty() ? "" : " and ")

@@ -11,6 +11,7 @@ import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -204,6 +205,14 @@ public final class AnomalyLocations {
                     .toList();
             Optional<ReplacedLeader> replaced = decisive.filter(cause -> kind.isLoss())
                     .flatMap(cause -> causes.replacedLeader(cause, same, records, times));
+            Acks usual = history.contracts(partition).weakest().acks();
+            boolean onlySent = kind.isAcknowledgedLoss()
+                    && same.stream()
+                            .mapToInt(place ->
+                                    place.value.isPresent() ? records.rowOf(place.value.getAsLong()) : Records.NONE)
+                            .allMatch(row -> row != Records.NONE
+                                    && !records.inTransaction(row)
+                                    && records.acks(row, usual) == Acks.NONE);
             extents.add(new Extent(
                     partition,
                     same.size(),
@@ -213,7 +222,8 @@ public final class AnomalyLocations {
                     detectedNanos,
                     all,
                     clients,
-                    replaced));
+                    replaced,
+                    onlySent));
         });
         extents.sort(Comparator.comparingLong(Extent::fromNanos));
         return extents;

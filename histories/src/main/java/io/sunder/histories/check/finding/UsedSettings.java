@@ -178,7 +178,8 @@ public final class UsedSettings {
                                 List.of(contract.effectiveMinIsr()),
                                 List.of(level.json()),
                                 List.of(contract.uncleanLeaderElection()),
-                                Optional.of(smallestIsr).filter(size -> size < Integer.MAX_VALUE))))
+                                Optional.of(smallestIsr).filter(size -> size < Integer.MAX_VALUE),
+                                PermittedLosses.of(history, partition, contract, level))))
                 .reduce(DurabilitySettings.NONE, DurabilitySettings::plus);
     }
 

@@ -8,6 +8,7 @@ import io.sunder.histories.verdict.GuaranteeResult.Gap;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.Guarantees;
+import io.sunder.histories.verdict.RecordCounts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -36,14 +37,13 @@ record GuaranteeSummary(List<RunSummary> results) {
                 select(run -> run.of(Guarantee.NO_DUPLICATES).status() == Status.ALLOWED);
         List<Guarantees> undecided = select(run ->
                 run.records().undecided() > 0 && run.of(Guarantee.DURABILITY).status() != Status.ALLOWED);
-        long unchecked =
-                undecided.stream().mapToLong(run -> run.records().undecided()).sum();
+        RecordCounts unchecked = total(undecided);
         return Optional.of(Stream.of(
                                 clause(violated, loss(violated), List.of()),
                                 clause(allowed, loss(allowed), allowed),
                                 clause(
                                         undecided,
-                                        counted(unchecked, "acknowledged record") + " could not be checked",
+                                        unchecked.describe(unchecked.undecided()) + " could not be checked",
                                         List.of()),
                                 clause(duplicated, "there were duplicates", duplicated))
                         .flatMap(Optional::stream)
@@ -60,8 +60,12 @@ record GuaranteeSummary(List<RunSummary> results) {
     }
 
     private static String loss(List<Guarantees> runs) {
-        long lost = runs.stream().mapToLong(run -> run.records().lost()).sum();
-        return counted(lost, "acknowledged record") + (lost == 1 ? " was lost" : " were lost");
+        RecordCounts all = total(runs);
+        return all.describe(all.lost()) + (all.lost() == 1 ? " was lost" : " were lost");
+    }
+
+    private static RecordCounts total(List<Guarantees> runs) {
+        return runs.stream().map(Guarantees::records).reduce(RecordCounts.NONE, RecordCounts::plus);
     }
 
     private static Optional<String> clause(List<Guarantees> runs, String what, List<Guarantees> permitted) {

@@ -55,8 +55,8 @@ class TestedSummaryTest {
     @Test
     void everySummaryOfAPassedCampaignSaysWhatWasTested(@TempDir Path directory) throws IOException {
         ResultFile file = new ResultFile(directory);
-        var effective =
-                new DurabilitySettings(List.of(3), List.of(1, 2), List.of("all"), List.of(false), Optional.of(1));
+        var effective = new DurabilitySettings(
+                List.of(3), List.of(1, 2), List.of("all"), List.of(false), Optional.of(1), List.of());
         file.add(result("calm", "4.3.1", "KIP-101")
                 .withFindings(new RunFindings(List.of(), List.of(), Set.of(), Guarantees.NONE.with(effective))));
         CampaignPlan plan = new CampaignPlan(List.of(new RunKey("calm", 1)), "1", Map.of());

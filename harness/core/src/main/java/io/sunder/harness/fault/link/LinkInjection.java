@@ -14,7 +14,9 @@ import io.sunder.harness.fault.PartitionTraffic;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Requirement;
 import io.sunder.harness.fault.Selector;
+import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.link.AppliedEffect;
+import io.sunder.harness.link.Delay;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkEffect;
@@ -171,7 +173,12 @@ final class LinkInjection implements Injection {
         }
         Map<String, Object> settings = new HashMap<>(LinkEffects.settings(effect, onLinks.direction()));
         settings.put("traffic", words.traffic(effect, onLinks.direction()));
-        return fault.kind().wording().filled(List.of(), settings);
+        Wording wording = fault.kind().wording();
+        if (effect instanceof Delay delay && onLinks.direction() == Direction.BOTH) {
+            settings.putAll(YamlMapping.of("round-trip", delay.latency().multipliedBy(2)));
+            wording = new Wording(wording.injected() + " each way, {round-trip} per round trip", wording.healed());
+        }
+        return wording.filled(List.of(), settings);
     }
 
     private String nameOfEnd(String end) {

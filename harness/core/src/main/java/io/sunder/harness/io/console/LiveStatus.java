@@ -65,7 +65,7 @@ public record LiveStatus(
     /** Formats the status as one line, which shows that the run is alive. */
     String line() {
         String active = faults.stream().map(ActiveFault::kind).distinct().collect(Collectors.joining(", "));
-        return String.format(Locale.ROOT, "running for %d s: %,d sends acknowledged", elapsed.toSeconds(), sends.ok)
+        return String.format(Locale.ROOT, "running for %d s: %,d sends succeeded", elapsed.toSeconds(), sends.ok)
                 + (active.isEmpty() ? "" : "; active: " + active);
     }
 

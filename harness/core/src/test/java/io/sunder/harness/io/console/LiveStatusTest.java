@@ -14,7 +14,7 @@ class LiveStatusTest {
     @Test
     void aLogGetsOneLine() {
         assertEquals(
-                "running for 12 s: 6,000 sends acknowledged; active: kill",
+                "running for 12 s: 6,000 sends succeeded; active: kill",
                 status(12, 6_000).line());
     }
 
