@@ -125,7 +125,8 @@ public final class InitCommand implements Runnable {
             names = "--from",
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Take the cluster, topics and clients from these files, as 'sunder assess' reads them.")
+            description =
+                    "Take the cluster, topics and clients from these files, as 'sunder assess' does, and kill a leader.")
     private List<Path> configuration = new ArrayList<>();
 
     @Option(
@@ -140,7 +141,7 @@ public final class InitCommand implements Runnable {
     /** The extension that reads the configuration of a cluster. */
     public interface Importer extends Extension {
         /**
-         * Returns the YAML of a scenario without faults, or throws a {@link ScenarioException} if the files are
+         * Returns the YAML of a scenario in which a leader crashes, or throws a {@link ScenarioException} if the files are
          * unusable.
          *
          * @param target the release, instead of the one in the files
