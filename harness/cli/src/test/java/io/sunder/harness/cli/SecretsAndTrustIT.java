@@ -5,16 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.github.luben.zstd.ZstdInputStream;
 import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cluster.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.io.FilenameUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the files of real runs: what they reveal, and who may replay them. */
 @Tag("search")
@@ -37,7 +43,7 @@ class SecretsAndTrustIT {
     }
 
     @Test
-    void onlyTheNodesSettingsContainSecrets() throws IOException, InterruptedException {
+    void noFileHasASecret() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("s.yaml"), "# old.password: CANARY\n" + SMALL + """
                 properties: {rsm.config.azure.account.key: CANARY, plugin.url: 'https://me:CANARY@host'}
                 workload: {rate: 50, producer: {basic.auth.user.info: 'me:CANARY'}}
@@ -45,16 +51,45 @@ class SecretsAndTrustIT {
                 """);
         SunderProcess.Ended ended = sunder("run", "s.yaml", "--trust", "--property", "SASL_PASSWORD=CANARY");
         assertThat(ended.output()).contains("API_TOKEN=[hidden]").doesNotContain("CANARY");
+        assertThat(filesWithCanary()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"process, INT", "process, KILL", "simulation, INT", "simulation, KILL"})
+    void noFileHasASecretAfterASignal(String runtime, String signal) throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("s.yaml"), SMALL.replace("4s", "1h") + """
+                properties: {ssl.keystore.password: CANARY}
+                jvm: {options: [-Djavax.net.ssl.keyStorePassword=CANARY]}
+                workload: {rate: 50}
+                """);
+        try (SunderProcess run = SunderProcess.start(folder, "run", "s.yaml", "--trust", "--runtime", runtime)) {
+            Path history = folder.resolve("store/latest/history.jsonl.zst");
+            assertThat(Deadline.after(LIMIT).await(() -> Files.exists(history), Duration.ofMillis(100), "waiting"))
+                    .isTrue();
+            run.signal(signal);
+            run.await(LIMIT);
+        }
+        assertThat(folder.resolve("store/latest/nodes/broker-1/server.properties"))
+                .content()
+                .contains("ssl.keystore.password=[hidden]");
+        assertThat(filesWithCanary()).isEmpty();
+    }
+
+    private List<Path> filesWithCanary() throws IOException {
         try (Stream<Path> files = Files.walk(folder.resolve("store"))) {
-            assertThat(files.filter(Files::isRegularFile).filter(SecretsAndTrustIT::hasCanary))
-                    .isNotEmpty()
-                    .allMatch(file -> file.endsWith("server.properties"));
+            return files.filter(Files::isRegularFile)
+                    .filter(SecretsAndTrustIT::hasCanary)
+                    .toList();
         }
     }
 
     private static boolean hasCanary(Path file) {
         try (InputStream raw = Files.newInputStream(file);
-                InputStream in = file.toString().endsWith(".zst") ? new ZstdInputStream(raw) : raw) {
+                InputStream in = switch (FilenameUtils.getExtension(file.toString())) {
+                    case "zst" -> new ZstdInputStream(raw).setContinuous(true); // a killed run leaves half a frame
+                    case "gz" -> new GZIPInputStream(raw);
+                    default -> raw;
+                }) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("CANARY");
         } catch (IOException e) {
             throw new AssertionError(file + " cannot be read", e);

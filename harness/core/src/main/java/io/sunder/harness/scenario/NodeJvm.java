@@ -5,6 +5,7 @@ import static io.sunder.harness.io.yaml.KeySyntax.key;
 import io.sunder.harness.io.yaml.ListSyntax;
 import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
+import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
@@ -43,6 +44,11 @@ public record NodeJvm(OptionalInt heapMb, List<String> options) {
                         .flatMap(list -> list.list().stream())
                         .map(YamlValue::text)
                         .toList());
+    }
+
+    /** Returns a copy with secrets masked, such as the value of {@code -Djavax.net.ssl.keyStorePassword}. */
+    NodeJvm withoutSecrets() {
+        return new NodeJvm(heapMb, options.stream().map(SecretSettings::masked).toList());
     }
 
     Map<String, Object> yaml() {

@@ -7,6 +7,7 @@ import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.report.ReportPreparation;
 import io.sunder.harness.report.RunReport;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.directory.RunSecrets;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunSettings;
@@ -114,6 +115,7 @@ final class RunConclusion {
     }
 
     void condense(List<Findings> findings) {
+        RunSecrets.erase(directory, run.scenario()); // the files of a cluster that keeps running were just copied
         run.saveEvidence("the replicas' logs", () -> NodeData.condense(directory.path(), findings, keepData));
     }
 

@@ -1,10 +1,14 @@
 package io.sunder.harness.io.yaml;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.types.Password;
 
 /**
@@ -27,6 +31,9 @@ public final class SecretSettings {
             Pattern.compile("\\$[A-Z_][A-Z0-9_]*|(?:[\\w-]++=\\$\\{?[A-Z_][A-Z0-9_]*+}?;? *+)++");
 
     private static final Pattern ARGUMENT = Pattern.compile("((?:--[a-z-]+=)?([\\w.@-]+)=)(.*)", Pattern.DOTALL);
+
+    private static final Pattern ASSIGNMENT_LINE = Pattern.compile("(?m)^(([\\w.@-]++) ?= ?)(.*)$");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(u\\p{XDigit}{4}|.)");
 
     /** The start of {@code name=value}, {@code name: value}, {@code "name":value} or {@code --name value}. */
     private static final Pattern NAME = Pattern.compile(
@@ -72,6 +79,64 @@ public final class SecretSettings {
         return assignment.matches()
                 ? assignment.group(1) + maskedValue(assignment.group(2), assignment.group(3))
                 : maskedText(argument);
+    }
+
+    /** Masks a configuration file, in which a line such as {@code NAME=VALUE} has one value. */
+    public static String maskedFile(String text) {
+        return ASSIGNMENT_LINE
+                .matcher(maskedText(text))
+                .replaceAll(
+                        line -> Matcher.quoteReplacement(line.group(1) + maskedValue(line.group(2), line.group(3))));
+    }
+
+    /**
+     * Returns the secrets by which a text differs from its masked form. These include the credentials inside a secret,
+     * such as the password in a JAAS configuration, and each secret without the escapes of JSON or properties.
+     */
+    public static Set<String> hidden(String text, String masked) {
+        Set<String> secrets = new HashSet<>();
+        if (text.equals(masked)) {
+            return secrets;
+        }
+        Matcher parts = Pattern.compile(
+                        Stream.of(masked.split(Pattern.quote(Password.HIDDEN), -1))
+                                .map(Pattern::quote)
+                                .collect(Collectors.joining("(.+?)")),
+                        Pattern.DOTALL)
+                .matcher(text);
+        int count = parts.matches() ? parts.groupCount() : 0;
+        for (int group = 1; group <= count; group++) {
+            for (String secret : List.of(parts.group(group), unescaped(parts.group(group)))) {
+                secrets.add(secret);
+                String inner = maskedText(secret);
+                if (!inner.equals(Password.HIDDEN)) {
+                    secrets.addAll(hidden(secret, inner));
+                }
+            }
+        }
+        return secrets;
+    }
+
+    /** Returns the values of the variables that have secret names, and that a text mentions. */
+    public static List<String> referencedBy(String text, Map<String, String> environment) {
+        return environment.entrySet().stream()
+                .filter(variable ->
+                        text.contains(variable.getKey()) && !variable.getKey().equals("PWD"))
+                .filter(variable -> SecretNames.isSecret(variable.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private static String unescaped(String text) {
+        return ESCAPE.matcher(text)
+                .replaceAll(escape -> Matcher.quoteReplacement(
+                        switch (escape.group(1)) {
+                            case "n" -> "\n";
+                            case "t" -> "\t";
+                            case String code
+                            when code.length() > 1 -> Character.toString(Integer.parseInt(code.substring(1), 16));
+                            case String other -> other;
+                        }));
     }
 
     private static String maskedValue(String name, String value) {

@@ -12,6 +12,7 @@ import io.sunder.harness.cluster.Credentials;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;
 import io.sunder.harness.cluster.RemoteStore;
+import io.sunder.harness.cluster.SecretFiles;
 import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.files.CacheDirectory;
 import java.nio.charset.StandardCharsets;
@@ -109,7 +110,7 @@ final class ContainerSetup {
                 environment.putAll(ContainerClock.CLOCK.environment());
             }
         });
-        files.write(texts, addresses.hosts(node));
+        files.write(SecretFiles.masked(texts), addresses.hosts(node));
         texts.forEach((name, text) -> contents.put(name, text.getBytes(StandardCharsets.UTF_8)));
         container.files().put(HOME, contents);
     }

@@ -167,7 +167,8 @@ public final class ClassDataArchive {
         options.add("-XX:ArchiveClassesAtExit=" + archive);
         options.add("-XX:DumpLoadedClassList=" + file(CLASS_LIST));
         List<String> format = target.formatArguments(layout, Map.of(), "training");
-        Process server = new NodeCommand(classPath, options, target.server().mainClass(), files, format)
+        Process server = new NodeCommand(
+                        classPath, options, target.server().mainClass(), files, files.properties(), format)
                 .launch(List.of(), Map.of());
         try {
             awaitReady(server, files, ports[1]);

@@ -26,11 +26,17 @@ import java.util.stream.Stream;
  * @param classPath the launcher jar and the target's jars; a class data archive does not accept wildcards
  * @param options JVM options, with the user's last so that they take precedence
  * @param mainClass the server's main class
+ * @param properties the file that the server reads, which is not among its {@code files} if it has secrets
  * @param formatArguments the arguments of {@code kafka-storage format}, used only if the data directory is unformatted;
  *     empty if the server formats the directory itself
  */
 record NodeCommand(
-        List<Path> classPath, List<String> options, String mainClass, NodeFiles files, List<String> formatArguments)
+        List<Path> classPath,
+        List<String> options,
+        String mainClass,
+        NodeFiles files,
+        Path properties,
+        List<String> formatArguments)
         implements NodeLaunch {
 
     /**
@@ -72,7 +78,7 @@ record NodeCommand(
         }
 
         /** Returns the command for a node whose files have been written. */
-        NodeCommand commandFor(NodeLayout layout, ClusterSpec spec, NodeFiles files, String cluster) {
+        NodeCommand commandFor(NodeLayout layout, ClusterSpec spec, NodeFiles files, Path properties, String cluster) {
             Server server = target.server();
             List<String> options = new ArrayList<>(server.jvmOptions(server.heapMb(layout.node())));
             options.add("-Djava.io.tmpdir=" + nativeDirectory);
@@ -82,7 +88,12 @@ record NodeCommand(
             }
             options.addAll(spec.jvmOptions());
             return new NodeCommand(
-                    classPath, options, server.mainClass(), files, spec.formatArguments(target, layout, cluster));
+                    classPath,
+                    options,
+                    server.mainClass(),
+                    files,
+                    properties,
+                    spec.formatArguments(target, layout, cluster));
         }
     }
 
@@ -112,7 +123,7 @@ record NodeCommand(
                 File.pathSeparator, classPath.stream().map(Path::toString).toList()));
         command.add(NodeJar.MAIN_CLASS);
         command.add(mainClass);
-        command.add(files.properties().toString());
+        command.add(properties.toString());
         command.add(files.data().toString());
         command.addAll(formatArguments);
         return command;

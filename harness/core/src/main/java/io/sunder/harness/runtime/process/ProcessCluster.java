@@ -13,6 +13,7 @@ import io.sunder.harness.cluster.LoopbackAddresses;
 import io.sunder.harness.cluster.MeshCheck;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.RemoteStore;
+import io.sunder.harness.cluster.SecretFiles;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.files.CacheDirectory;
@@ -34,6 +35,7 @@ import java.util.OptionalLong;
 public final class ProcessCluster extends BrokerCluster {
     private final AddressClaim claim;
     private final ProcessRecord record;
+    private final SecretFiles secrets;
     private final List<NodeProcess> processes;
 
     private ProcessCluster(
@@ -41,10 +43,12 @@ public final class ProcessCluster extends BrokerCluster {
             AddressClaim claim,
             Credentials credentials,
             ProcessRecord record,
+            SecretFiles secrets,
             List<NodeProcess> processes) {
         super(spec, claim.addresses(), credentials, processes);
         this.claim = claim;
         this.record = record;
+        this.secrets = secrets;
         this.processes = processes;
     }
 
@@ -68,12 +72,13 @@ public final class ProcessCluster extends BrokerCluster {
         }
         AddressClaim claim = AddressClaim.acquire(cache.resolve("clusters"), spec.topology(), progress);
         Map<Node, MountedDisk> disks = new HashMap<>();
+        SecretFiles secrets = new SecretFiles();
         try {
             Path directory = runDirectory.toAbsolutePath().normalize();
             Credentials credentials = Credentials.generate(spec.security(), claim.addresses());
             Map<Node, Map<Target, NodeLaunch>> commands = new HashMap<>();
             for (Node node : spec.topology().hosts()) {
-                commands.put(node, prepare(node, spec, claim.addresses(), credentials, programs, directory));
+                commands.put(node, prepare(node, spec, claim.addresses(), credentials, secrets, programs, directory));
                 if (node.isBroker()) {
                     Path data = NodeFiles.of(directory, node).data();
                     spec.faultSupport()
@@ -96,9 +101,10 @@ public final class ProcessCluster extends BrokerCluster {
                         record,
                         disk));
             }
-            return new ProcessCluster(spec, claim, credentials, record, processes);
+            return new ProcessCluster(spec, claim, credentials, record, secrets, processes);
         } catch (RuntimeException e) {
             disks.values().forEach(MountedDisk::close);
+            secrets.close();
             claim.close();
             throw e;
         }
@@ -110,6 +116,7 @@ public final class ProcessCluster extends BrokerCluster {
             ClusterSpec spec,
             LoopbackAddresses addresses,
             Credentials credentials,
+            SecretFiles secrets,
             List<NodeProgram> programs,
             Path runDirectory) {
         NodeFiles files = NodeFiles.of(runDirectory, node);
@@ -119,14 +126,15 @@ public final class ProcessCluster extends BrokerCluster {
             return Map.of(spec.target(), ProgramLaunch.prepare(recipe.get(), node, files, addresses));
         }
         NodeLayout layout = addresses.layout(node, files.data().toString());
-        files.write(
+        Path properties = secrets.write(
+                files,
                 programs.get(0).target().files(layout, RemoteStore.propertiesOf(spec, node, files)),
                 addresses.hosts(node));
         Map<Target, NodeLaunch> commands = new HashMap<>();
         for (NodeProgram program : programs) {
             commands.put(
                     program.target(),
-                    program.commandFor(layout, spec, files, cluster).with(credentials.nodeEnvironment()));
+                    program.commandFor(layout, spec, files, properties, cluster).with(credentials.nodeEnvironment()));
         }
         return commands;
     }
@@ -175,6 +183,7 @@ public final class ProcessCluster extends BrokerCluster {
                 record.delete();
             }
         } finally {
+            secrets.close();
             claim.close();
         }
     }

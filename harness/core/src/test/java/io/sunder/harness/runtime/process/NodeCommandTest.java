@@ -23,6 +23,7 @@ class NodeCommandTest {
                 List.of("-Xmx256m", "-Xmx512m"),
                 "some.Server",
                 new NodeFiles(directory),
+                directory.resolve("server.properties"),
                 List.of("--standalone"));
     }
 
@@ -51,7 +52,7 @@ class NodeCommandTest {
     @Test
     void aDirectoryThatIsGoneIsNamed() {
         NodeCommand gone = new NodeCommand(
-                List.of(), List.of(), "some.Server", new NodeFiles(directory.resolve("gone")), List.of());
+                List.of(), List.of(), "some.Server", new NodeFiles(directory.resolve("gone")), directory, List.of());
         var refused = assertThrows(ClusterException.class, () -> gone.launch(List.of(), Map.of()));
         assertTrue(refused.getMessage().contains(directory.resolve("gone").toString()), refused.getMessage());
     }

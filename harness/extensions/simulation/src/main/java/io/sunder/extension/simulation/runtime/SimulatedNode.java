@@ -12,6 +12,7 @@ import io.sunder.harness.cluster.FailedLogDirs;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;
 import io.sunder.harness.cluster.RemoteStore;
+import io.sunder.harness.cluster.SecretFiles;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.simulator.application.JavaProcess;
 import io.sunder.simulator.kernel.ProcessSpec;
@@ -44,6 +45,7 @@ final class SimulatedNode extends ClusterNode implements SimulatedMachine.Owner 
 
     private final Addresses addresses;
     private final NodeLayout layout;
+    private final Path properties;
     private final Map<String, String> overrides;
     private final NodeMachine machine;
     private @Nullable SimulatedProcess process;
@@ -59,9 +61,12 @@ final class SimulatedNode extends ClusterNode implements SimulatedMachine.Owner 
         this.addresses = addresses;
         this.layout = addresses.layout(node, files.data().toString());
         this.overrides = spec.propertiesOf(node);
-        files.write(
-                spec.target().jvm().orElseThrow().files(layout, RemoteStore.propertiesOf(spec, node, files)),
-                addresses.hosts(node));
+        // The worker's private directory has the same path in every run.
+        this.properties = new SecretFiles(WorkerLoop.RUN_DIRECTORY.resolveSibling(""))
+                .write(
+                        files,
+                        spec.target().jvm().orElseThrow().files(layout, RemoteStore.propertiesOf(spec, node, files)),
+                        addresses.hosts(node));
     }
 
     /** Returns the current process, or the last one if it has exited. */
@@ -76,7 +81,7 @@ final class SimulatedNode extends ClusterNode implements SimulatedMachine.Owner 
         ClassLoader classes = worker.classLoader(program);
         List<String> arguments = new ArrayList<>(List.of(
                 program.server().mainClass(),
-                files().properties().toString(),
+                properties.toString(),
                 files().data().toString()));
         arguments.addAll(program.formatArguments(layout, overrides, "simulation"));
         ProcessSpec spec = new ProcessSpec(
