@@ -101,8 +101,14 @@ final class PartitionMonitor {
         earlier.forEach(monitor -> monitor.partition.onLogStart(broker, offset));
     }
 
-    private void reportUnlessDeleted(Optional<Anomaly> found) {
-        report(found, violations::addUnlessDeleted);
+    /**
+     * Reports a violation unless the deletion of an offset explains it. The trace may end before it shows the log start
+     * offset that a DeleteRecords request has set.
+     */
+    private void reportUnlessDeleted(TraceMessage response, long offset, Optional<Anomaly> found) {
+        if (found.isPresent() && offset >= partition.run().deletedBefore(partition.name(), response.eventsBefore())) {
+            report(found, violations::addUnlessDeleted);
+        }
     }
 
     private void report(Optional<Anomaly> found) {
@@ -253,7 +259,7 @@ final class PartitionMonitor {
         if (endOffset < 0) {
             report(ofUndefinedEnd(leadership, response, query));
         } else {
-            reportUnlessDeleted(epochs.ofEpochEnd(leadership, response, epoch, endOffset));
+            reportUnlessDeleted(response, 0, epochs.ofEpochEnd(leadership, response, epoch, endOffset));
             // The current epoch still grows.
             leadership.log().limit(Math.min(query.leaderEpoch(), query.currentLeaderEpoch() - 1), endOffset);
             partition
@@ -274,9 +280,12 @@ final class PartitionMonitor {
         recovery.onMismatch(response.toNode());
         int epoch = position.currentLeaderEpoch();
         var query = new EpochEndApi.Query(position.partition(), position.lastFetchedEpoch(), epoch);
-        reportUnlessDeleted(partition
-                .leadership(epoch, response.fromNode())
-                .flatMap(leadership -> ofUndefinedEnd(leadership, response, query)));
+        reportUnlessDeleted(
+                response,
+                position.fetchOffset(),
+                partition
+                        .leadership(epoch, response.fromNode())
+                        .flatMap(leadership -> ofUndefinedEnd(leadership, response, query)));
     }
 
     /**
@@ -360,8 +369,10 @@ final class PartitionMonitor {
     void onOutOfRange(TraceMessage response, FetchApi.Position position) {
         partition
                 .leadership(position.currentLeaderEpoch(), response.fromNode())
-                .ifPresent(leadership ->
-                        reportUnlessDeleted(commits.ofOutOfRange(leadership, response, position.fetchOffset())));
+                .ifPresent(leadership -> reportUnlessDeleted(
+                        response,
+                        position.fetchOffset(),
+                        commits.ofOutOfRange(leadership, response, position.fetchOffset())));
     }
 
     private void onServed(LeaderTenure leadership, TraceMessage response, int epoch) {

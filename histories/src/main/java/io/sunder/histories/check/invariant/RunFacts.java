@@ -166,6 +166,11 @@ final class RunFacts {
                 .isPresent();
     }
 
+    /** Returns the offset below which requests before an event may have deleted a partition's records, or 0. */
+    long deletedBefore(String partition, long event) {
+        return history.faults().deletedBefore(partition, event);
+    }
+
     /** Returns the contracts of a partition whose topic the header describes. */
     private Optional<ContractTimeline> contracts(String partition) {
         return contracts.computeIfAbsent(

@@ -381,6 +381,19 @@ class CommitInvariantsTest extends TracedRun {
                         + " range, although an earlier leader had raised the high watermark to 10");
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, 0", "5, 1"})
+    void aRequestedDeletionExplainsAnOffsetOutOfRangeAtTheEndOfTheTrace(long fetchOffset, int violations) {
+        history = "header\nnemesis: delete-records f1 begin orders-0 effects record-deletion=orders-0<5";
+        trace.state(1, 0, 1, 2, 3);
+        commitTen(2, 3);
+        trace.state(2, 1, 1, 2, 3);
+        trace.at(1_000, 1);
+        trace.fetchFailed(trace.fetch(CLIENT, 2, fetchOffset, 1, -1), "OFFSET_OUT_OF_RANGE");
+
+        assertEquals(violations, verdict().count(AnomalyKind.PREMATURE_END_OFFSET));
+    }
+
     @Test
     void aDeletedOffsetIsOutOfRangeBeforeTheTraceShowsTheDeletion() {
         trace.state(1, 0, 1, 2, 3);
