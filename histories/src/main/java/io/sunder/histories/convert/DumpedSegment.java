@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -307,7 +308,7 @@ final class DumpedSegment {
         endBatch();
         alarms.forEach(sink::alarm);
         possibleFailure.ifPresent(sink::alarm);
-        startOffset.ifPresent(start -> sink.segment(
-                new DumpedReplica(logDirectory, partition, start, endOffset, records, epochs, transactions, batches)));
+        startOffset.ifPresent(start -> sink.segment(new DumpedReplica(
+                logDirectory, partition, start, endOffset, records, epochs, transactions, batches, new TreeMap<>())));
     }
 }

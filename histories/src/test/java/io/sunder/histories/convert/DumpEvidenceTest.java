@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A dump is evidence against consumers and producers. */
 class DumpEvidenceTest {
@@ -247,6 +249,33 @@ class DumpEvidenceTest {
                         .contract("cleanup-policy", "compact")
                         .result());
         assertEquals("invalid, 1 vanished-read", run(cleaned, consumer).result());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2 | b | false | unknown
+            2 | b | true  | unknown
+            2 | c | true  | valid
+            1 | b | false | invalid
+            1 | b | true  | invalid
+            """)
+    void aRecordBetweenTwoSegmentsOfACompactedDumpIsNotKnownToBeLost(
+            long secondSegment, String key, boolean consumed, String outcome) throws IOException {
+        String segments = dump("/var/kafka/stock-0", 0).keyed(0, "a", "0").toString()
+                + dump("/var/kafka/stock-0", secondSegment).keyed(2, "c", "2");
+        List<String> keys = List.of("a", key, "c");
+        StringBuilder producer = new StringBuilder();
+        StringBuilder consumer = new StringBuilder();
+        for (int i = 0; i < keys.size(); i++) {
+            producer.append("""
+                    {"timestamp":%d,"name":"producer_send_success","key":"%s","value":"%1$d","offset":%1$d,"topic":"stock","partition":0}
+                    """.formatted(i, keys.get(i)));
+            consumer.append(kcat(0, i, keys.get(i), String.valueOf(i)));
+        }
+        ImportRun run =
+                consumed ? run(segments, producer.toString(), consumer.toString()) : run(segments, producer.toString());
+
+        assertEquals(outcome, run.contract("cleanup-policy", "compact").result().replaceFirst(",.*", ""));
     }
 
     @Test

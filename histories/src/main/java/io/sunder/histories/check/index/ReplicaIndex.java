@@ -9,10 +9,12 @@ import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 
 /**
@@ -262,6 +264,7 @@ public final class ReplicaIndex {
         private int size;
         private List<TransactionEntry> transactions = List.of();
         private List<LogBatch> batches = List.of();
+        private NavigableMap<Long, Long> segmentGaps = Collections.emptyNavigableMap();
         private long[] epochs = {};
         private long[] epochStarts = {};
         private long start;
@@ -299,6 +302,7 @@ public final class ReplicaIndex {
             replaceEpochs(logs, log);
             transactions = logs.transactions(log);
             batches = logs.batches(log);
+            segmentGaps = logs.segmentGaps(log);
             start = logs.start(log);
             highWatermark = logs.highWatermark(log);
             committed = Math.max(committed, highWatermark);
@@ -315,6 +319,12 @@ public final class ReplicaIndex {
                 epochs[i] = logs.epoch(first + i);
                 epochStarts[i] = logs.epochStart(first + i);
             }
+        }
+
+        /** Returns whether an offset lies between two segments of a dump. */
+        public boolean isBetweenSegments(long offset) {
+            Map.Entry<Long, Long> gap = segmentGaps.floorEntry(offset);
+            return gap != null && offset < gap.getValue();
         }
 
         /** Returns the position of the first record at or beyond an offset. */

@@ -5,6 +5,7 @@ import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
+import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Cleanup;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.rule.Ruling.Answer;
@@ -280,6 +281,7 @@ public final class ReplicaAgreement {
         long detectedEvent = Math.max(one.log().event(), one.witnessEvent());
         // Either side may be outdated; if the witness is a consumer, its record may have been truncated.
         Ruling ruling = Ruling.anyOf(logs.stream().map(log -> outdated(log, one.offset(), detectedEvent)))
+                .or(() -> partition.rules().cleanup().ofOmittedSegment(one.offset(), Absence.by(EventIndex.NEVER)))
                 .or(() -> Ruling.anyOf(partition
                         .records()
                         .rowsAt(one.offset())

@@ -188,7 +188,20 @@ public final class Cleanup {
         }
         return ofCompaction(row, offset, absence)
                 .or(() -> absence.hole() ? Ruling.FORBIDDEN : ofPrefix(offset, records.invoked(row), absence))
+                .or(() -> ofOmittedSegment(offset, absence))
                 .asNormal();
+    }
+
+    /**
+     * Rules on an offset that is missing between two segments of a dump. In a compacted log, nothing shows whether they
+     * were consecutive. An import also presents a dump as the polls of a consumer, after its {@code replica-read}.
+     */
+    public Ruling ofOmittedSegment(long offset, Absence absence) {
+        return Ruling.anyOf(partition.index().replicas().logs().stream()
+                .filter(log -> absence.replica().orElse(log.replica()) == log.replica())
+                .filter(log -> log.event() <= absence.toEvent() && log.isBetweenSegments(offset))
+                .map(log -> Ruling.undecided("offset " + offset + " lies between two dumped segments of replica "
+                        + log.replica() + ", so its segment may not have been dumped")));
     }
 
     /** The order of the reads is arbitrary in a history without sends, which is assembled from the outputs of tools. */

@@ -79,6 +79,11 @@ public final class DumpEvents {
             Arrays.stream(batch.numbers()).forEach(fields::add);
             fields.add(batch.type().json());
         }
+        log.segmentGaps()
+                .forEach((from, to) -> found.withArrayProperty("segment-gaps")
+                        .addArray()
+                        .add(from)
+                        .add(to));
         long process = out.newProcess();
         out.event(process, EventType.INVOKE, "replica-read", request);
         out.event(process, EventType.OK, "replica-read", read);

@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 
 /**
@@ -17,6 +19,7 @@ import java.util.function.LongPredicate;
  * @param records the records in offset order, without markers
  * @param transactions the transactional records and the markers, in offset order
  * @param batches in the order of the files
+ * @param segmentGaps the exclusive end of each range between two joined segments, by its first offset
  */
 public record DumpedReplica(
         String logDirectory,
@@ -26,12 +29,14 @@ public record DumpedReplica(
         List<DumpedRecord> records,
         List<Epoch> epochs,
         List<TransactionEntry> transactions,
-        List<LogBatch> batches) {
+        List<LogBatch> batches,
+        SortedMap<Long, Long> segmentGaps) {
     public DumpedReplica {
         records = List.copyOf(records);
         epochs = List.copyOf(epochs);
         transactions = List.copyOf(transactions);
         batches = List.copyOf(batches);
+        segmentGaps = Collections.unmodifiableSortedMap(new TreeMap<>(segmentGaps));
     }
 
     /** What a dump shows of a record's value. */
@@ -73,7 +78,15 @@ public record DumpedReplica(
                         : record)
                 .toList();
         return new DumpedReplica(
-                logDirectory, partition, startOffset, endOffset, unidentified, epochs, transactions, batches);
+                logDirectory,
+                partition,
+                startOffset,
+                endOffset,
+                unidentified,
+                epochs,
+                transactions,
+                batches,
+                segmentGaps);
     }
 
     /** Returns the leader epoch of the last batch, or -1 if there is none. */
@@ -94,13 +107,18 @@ public record DumpedReplica(
         List<DumpedRecord> records = new ArrayList<>();
         List<Epoch> epochs = new ArrayList<>();
         List<TransactionEntry> transactions = new ArrayList<>();
+        SortedMap<Long, Long> gaps = new TreeMap<>();
+        DumpedReplica first = segments.get(0);
+        long endOffset = first.startOffset;
         for (DumpedReplica segment : segments) {
+            if (endOffset < segment.startOffset) {
+                gaps.put(endOffset, segment.startOffset);
+            }
+            endOffset = segment.endOffset;
             records.addAll(segment.records);
             transactions.addAll(segment.transactions);
             segment.epochs.forEach(epoch -> addIfNew(epochs, epoch));
         }
-        DumpedReplica first = segments.get(0);
-        long endOffset = segments.get(segments.size() - 1).endOffset;
         return new DumpedReplica(
                 first.logDirectory,
                 first.partition,
@@ -109,7 +127,8 @@ public record DumpedReplica(
                 records,
                 epochs,
                 transactions,
-                segments.stream().flatMap(segment -> segment.batches.stream()).toList());
+                segments.stream().flatMap(segment -> segment.batches.stream()).toList(),
+                gaps);
     }
 
     /** Appends the epoch of a batch, unless it continues the last one. */

@@ -5,7 +5,10 @@ import io.sunder.histories.history.event.LogBatch;
 import io.sunder.histories.history.event.TransactionEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -33,6 +36,8 @@ public final class ReplicaLogs {
     private List<TransactionEntry> pendingTransactions = List.of();
     private final List<List<LogBatch>> batches = new ArrayList<>(0);
     private List<LogBatch> pendingBatches = List.of();
+    private final List<NavigableMap<Long, Long>> segmentGaps = new ArrayList<>(0);
+    private NavigableMap<Long, Long> pendingGaps = Collections.emptyNavigableMap();
 
     void clear() {
         replica = -1;
@@ -41,6 +46,8 @@ public final class ReplicaLogs {
         transactions.clear();
         pendingTransactions = List.of();
         batches.clear();
+        segmentGaps.clear();
+        pendingGaps = Collections.emptyNavigableMap();
         pendingBatches = List.of();
     }
 
@@ -90,6 +97,8 @@ public final class ReplicaLogs {
         epochEnds[logs++] = epochs;
         transactions.add(pendingTransactions);
         pendingTransactions = List.of();
+        segmentGaps.add(pendingGaps);
+        pendingGaps = Collections.emptyNavigableMap();
         batches.add(pendingBatches);
         pendingBatches = List.of();
     }
@@ -166,6 +175,11 @@ public final class ReplicaLogs {
         return transactions.get(log);
     }
 
+    /** Returns the exclusive end of each range between two dumped segments, by its first offset. */
+    public NavigableMap<Long, Long> segmentGaps(int log) {
+        return segmentGaps.get(log);
+    }
+
     /** Returns the batches of a dumped log, in the order of its files. The list is immutable. */
     public List<LogBatch> batches(int log) {
         return batches.get(log);
@@ -237,6 +251,7 @@ public final class ReplicaLogs {
                     case "records" -> records(parser, event, first);
                     case "epochs" -> epochs(parser, event);
                     case "transactions" -> event.logs.setTransactions(transactions(parser));
+                    case "segment-gaps" -> event.logs.pendingGaps = segmentGaps(parser);
                     case "batches" -> event.logs.setBatches(batches(parser));
                     default -> parser.skipChildren();
                 }
@@ -292,6 +307,20 @@ public final class ReplicaLogs {
                 Tokens.end(parser, "an entry [offset,producer,type]");
             }
             return entries;
+        }
+
+        private static NavigableMap<Long, Long> segmentGaps(JsonParser parser) {
+            NavigableMap<Long, Long> gaps = new TreeMap<>();
+            Tokens.expect(parser, JsonToken.START_ARRAY, "a list of gaps");
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                Tokens.expect(parser, JsonToken.START_ARRAY, "a gap [from,to]");
+                parser.nextToken();
+                long from = Tokens.nonNegative(parser, "an offset");
+                parser.nextToken();
+                gaps.put(from, Tokens.nonNegative(parser, "an offset"));
+                Tokens.end(parser, "a gap [from,to]");
+            }
+            return Collections.unmodifiableNavigableMap(gaps);
         }
 
         private static List<LogBatch> batches(JsonParser parser) {

@@ -188,6 +188,19 @@ class DumpedReplicasTest {
     }
 
     @Test
+    void aCompactedDumpMayLackASegment() throws IOException {
+        DumpText whole = dump().keyed(0, "k", "old").keyed(1, "k", "new").keyed(2, "j", "x");
+        String first = dump("/var/kafka/stock-0", 0).keyed(0, "k", "old").toString();
+
+        assertEquals(
+                "unknown",
+                compare("compact", whole, first + dump("/var/kafka/stock-0", 2).keyed(2, "j", "x")));
+        assertEquals(
+                DIVERGENCE,
+                compare("compact", whole, first + dump("/var/kafka/stock-0", 1).keyed(2, "j", "x")));
+    }
+
+    @Test
     void segmentsOfTwoReplicasMayBeInSeparateFiles() throws IOException {
         DumpText committed = dump("/var/kafka/stock-0", 1).commit(1, 4);
         DumpText aborted = dump("/var/kafka/stock-0", 1).abort(1, 4);
