@@ -23,6 +23,7 @@ import io.sunder.extension.kafka.disk.FailLogDirFault;
 import io.sunder.extension.kafka.disk.MoveReplicasFault;
 import io.sunder.extension.kafka.disk.RemoteStoreFault;
 import io.sunder.extension.kafka.disk.TearFilesFault;
+import io.sunder.extension.kafka.disk.TornFileRules;
 import io.sunder.extension.kafka.part.MetadataWorkload;
 import io.sunder.extension.kafka.part.RemotePrefixes;
 import io.sunder.harness.fault.FaultKind;
@@ -83,6 +84,6 @@ public final class KafkaFaultsExtension implements FaultProvider, NemesisProvide
 
     @Override
     public List<RunPart> newParts() {
-        return List.of(new RemotePrefixes.Part(), new MetadataWorkload.Part());
+        return List.of(new RemotePrefixes.Part(), new MetadataWorkload.Part(), new TornFileRules());
     }
 }
