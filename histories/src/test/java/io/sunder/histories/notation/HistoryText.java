@@ -68,6 +68,7 @@ import java.util.stream.Collectors;
  * recovery: {"limit-ms":60000,...}         the state of the cluster after the wait for recovery, as JSON
  * header app.reads=a app.order=per-key     the header field of an application
  * application: {"kind":"catch-up",...}     an event about the application, as JSON
+ * local-start-offsets: {"a":5}             the offsets below which a tiered partition is only remote
  * @12.4s                                   the clock; otherwise every event takes a millisecond
  * # anything                               a comment
  * </pre>
@@ -189,7 +190,8 @@ public final class HistoryText {
                     who,
                     "{\"node\":%s,\"state\":\"%s\"%s}".formatted(verb, parts[0], cause + logDir),
                     "");
-        } else if (List.of("recovery", "quorum", "application", "client-error").contains(who)) {
+        } else if (List.of("recovery", "quorum", "application", "client-error", "local-start-offsets")
+                .contains(who)) {
             row("\"observer\"", "info", who, what, "");
         } else if (who.equals("contract")) {
             contract(verb, List.of(rest.split(" +", -1)));

@@ -75,7 +75,8 @@ public final class NoProgress {
                         .stableOffsets()
                         .orphanedOffsetsPartition()
                         .isPresent();
-        return blocked ? partition.rules().commits().lossOfMarker(stall.lastEvent()) : ofOutage(partition.history());
+        return (blocked ? partition.rules().commits().lossOfMarker(stall.lastEvent()) : ofOutage(partition.history()))
+                .or(() -> partition.losses().ofRemoteSegment(EventIndex.NONE, stall.lastEvent()));
     }
 
     private static Ruling ofOutage(HistoryIndex history) {

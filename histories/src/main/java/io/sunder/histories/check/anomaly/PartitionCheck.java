@@ -336,6 +336,7 @@ public final class PartitionCheck {
                         .deletion(row, absence)
                         .or(() -> losses().ofAnotherLog(row, read.requestEvent(), read.event()))
                         .or(() -> losses().ofRecordAt(records().offset(row)))
+                        .or(() -> losses().ofRemoteSegment(records().invoked(row), read.event()))
                         .or(() -> replicaLosses()
                                 .ofOutdatedReplica(replica, records().offset(row), read.requestEvent(), read.event())));
     }
@@ -474,10 +475,11 @@ public final class PartitionCheck {
             return removal;
         }
         return removal.and(() -> rules.cleanup()
-                .compactionOfAnother(row, detectedEvent)
-                .or(() -> absence.hole()
-                        ? Ruling.FORBIDDEN
-                        : rules.cleanup().retention(records().offset(row), detectedEvent)));
+                        .compactionOfAnother(row, detectedEvent)
+                        .or(() -> absence.hole()
+                                ? Ruling.FORBIDDEN
+                                : rules.cleanup().retention(records().offset(row), detectedEvent)))
+                .or(() -> losses().ofRemoteSegment(records().invoked(row), detectedEvent));
     }
 
     /**

@@ -35,6 +35,10 @@ final class InternalTopic {
         return new InternalTopic(partition, "__share_group_state");
     }
 
+    static InternalTopic remoteLogMetadata(PartitionEvidence partition) {
+        return new InternalTopic(partition, "__remote_log_metadata");
+    }
+
     /**
      * Rules on the loss of a record.
      *

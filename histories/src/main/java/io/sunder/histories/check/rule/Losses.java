@@ -197,7 +197,26 @@ public final class Losses {
         return ofRecord(row, detectedEvent)
                 .or(() -> records.inTransaction(row) && !partition.survived(row)
                         ? ofMarker(row, detectedEvent)
-                        : Ruling.FORBIDDEN);
+                        : Ruling.FORBIDDEN)
+                .or(() -> ofRemoteSegment(records.invoked(row), detectedEvent));
+    }
+
+    /**
+     * Rules on the loss of the metadata of a remote segment whose records were sent after an event. Brokers then cannot
+     * find the segment. That is never more than undecided, because no event shows which metadata an election removed.
+     */
+    public Ruling ofRemoteSegment(long sentEvent, long detectedEvent) {
+        if (!partition
+                .history()
+                .cluster()
+                .localStarts()
+                .containsKey(partition.index().name())) {
+            return Ruling.FORBIDDEN;
+        }
+        return Ruling.undecided("an election in __remote_log_metadata may have lost the metadata of a remote segment")
+                .unless(
+                        InternalTopic.remoteLogMetadata(partition).loss(sentEvent, detectedEvent, detectedEvent)
+                                ::isForbidden);
     }
 
     /**

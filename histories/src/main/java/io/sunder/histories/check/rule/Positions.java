@@ -147,12 +147,13 @@ public final class Positions {
             return removal;
         }
         return removal.and(() -> (gaps.kind(gap) == Gaps.Kind.WITHIN_POLL
-                        ? Ruling.FORBIDDEN
-                        : ofPolledPosition(
-                                gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap)))
-                .or(() -> partition.contract().cleanupPolicy() == CleanupPolicy.DELETE
-                        ? Ruling.FORBIDDEN
-                        : cleanup.compactionOfAnother(row, gaps.completed(gap))));
+                                ? Ruling.FORBIDDEN
+                                : ofPolledPosition(
+                                        gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap)))
+                        .or(() -> partition.contract().cleanupPolicy() == CleanupPolicy.DELETE
+                                ? Ruling.FORBIDDEN
+                                : cleanup.compactionOfAnother(row, gaps.completed(gap))))
+                .or(() -> losses.ofRemoteSegment(partition.records().invoked(row), gaps.completed(gap)));
     }
 
     /**
