@@ -1,5 +1,6 @@
 package io.sunder.histories.check;
 
+import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
@@ -8,7 +9,10 @@ import io.sunder.histories.check.rule.PartitionRules;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -17,6 +21,16 @@ import java.util.stream.IntStream;
  */
 final class CleanedRecords {
     private CleanedRecords() {}
+
+    /** Returns their number in each topic of which a partition has a {@link #count}. */
+    static Map<String, Long> byTopic(CheckResult checked) {
+        Map<String, Long> counts = new TreeMap<>();
+        checked.partitions()
+                .forEach(partition -> partition
+                        .cleanedRecords()
+                        .ifPresent(count -> counts.merge(HeaderTopic.nameOf(partition.name()), count, Long::sum)));
+        return counts;
+    }
 
     /** Returns their number; empty if the partition's policy removes no records, or its final read is incomplete. */
     static Optional<Long> count(HistoryIndex history, int number) {

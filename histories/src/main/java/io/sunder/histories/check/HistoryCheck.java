@@ -11,7 +11,6 @@ import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader;
-import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.trace.TraceFile;
@@ -22,6 +21,8 @@ import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Availability;
+import io.sunder.histories.verdict.Warning;
+import io.sunder.histories.verdict.Warning.Advice;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,15 +149,15 @@ public final class HistoryCheck {
     static Verdict verdict(String name, HistoryIndex history, CheckResult result) {
         GuaranteeTable table = new GuaranteeTable(result, history.requirements());
         Map<String, Availability> availability = new TreeMap<>();
-        Map<String, Long> cleanedRecords = new TreeMap<>();
         for (PartitionSummary partition : result.partitions()) {
             partition.availability().ifPresent(found -> availability.put(partition.name(), found));
-            partition
-                    .cleanedRecords()
-                    .ifPresent(count -> cleanedRecords.merge(HeaderTopic.nameOf(partition.name()), count, Long::sum));
         }
         List<FaultImpact> impacts = ImpactTable.of(history, result.partitions());
-        List<String> warnings = warnings(history);
+        List<Warning> warnings = warnings(history);
+        result.clients()
+                .flatMap(ClientCoverage::warning)
+                .map(Advice.OBSERVATION::of)
+                .ifPresent(warnings::add);
         if (table.unknown().stream().noneMatch(reason -> reason.kind() == UnknownReason.Kind.RATE_NOT_OFFERED)) {
             OfferedLoad.warning(history, impacts).ifPresent(warnings::add);
         }
@@ -176,31 +177,38 @@ public final class HistoryCheck {
                 impacts,
                 availability,
                 history.unavailableLimitMs(),
-                Stream.concat(warnings.stream(), result.clients().flatMap(ClientCoverage::warning).stream())
+                Stream.concat(recordedWarnings(history), warnings.stream().map(Warning::text))
                         .toList(),
                 history.header().flatMap(HistoryHeader::provenance),
-                cleanedRecords,
+                CleanedRecords.byTopic(result),
                 result.clients(),
                 result.application(),
                 result.witness(),
                 result.riskySettings());
     }
 
-    private static List<String> warnings(HistoryIndex history) {
-        List<String> warnings = new ArrayList<>(history.faults().notes().warnings());
-        history.header().flatMap(HistoryHeader::provenance).ifPresent(tested -> warnings.addAll(tested.warnings()));
+    /** Returns the warnings that the run has stored as texts. */
+    private static Stream<String> recordedWarnings(HistoryIndex history) {
+        return Stream.concat(
+                history.faults().notes().warnings().stream(),
+                history.header().flatMap(HistoryHeader::provenance).stream()
+                        .flatMap(tested -> tested.warnings().stream()));
+    }
+
+    private static List<Warning> warnings(HistoryIndex history) {
+        List<Warning> warnings = new ArrayList<>();
         for (HarnessPause pause : history.faults().notes().harnessPauses()) {
-            warnings.add("nothing was recorded from " + EventTimes.seconds(pause.from()) + " to "
+            warnings.add(Advice.OBSERVATION.of("nothing was recorded from " + EventTimes.seconds(pause.from()) + " to "
                     + EventTimes.seconds(pause.to()) + ": " + pause.cause()
-                    + "; the cluster is not responsible for this gap");
+                    + "; the cluster is not responsible for this gap"));
         }
         Map<String, Integer> unpaired = history.faults().unpaired();
         if (!unpaired.isEmpty()) {
-            warnings.add("nemesis events without an id and a phase were ignored: "
+            warnings.add(Advice.IGNORED_EXCUSE.of("nemesis events without an id and a phase were ignored: "
                     + unpaired.entrySet().stream()
                             .limit(MAX_LISTED)
                             .map(entry -> entry.getValue() + " " + entry.getKey())
-                            .collect(Collectors.joining(", ")));
+                            .collect(Collectors.joining(", "))));
         }
         return warnings;
     }

@@ -10,6 +10,7 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.RunNotes;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Collects the reasons why a history cannot be valid even without a violation; see {@link UnknownReason.Kind}.
@@ -48,12 +50,10 @@ final class UnknownReasons {
         RunNotes notes = history.faults().notes();
         if (!notes.neverReady().isEmpty()) {
             // Other reasons, such as missing sends and polls, would only be consequences.
-            notes.neverReady().forEach(problem -> unknown.add(Kind.CLUSTER_NOT_READY, problem));
+            unknown.notes(NoteKind.NEVER_READY, notes);
             return unknown.reasons;
         }
-        notes.clientProblems().forEach(problem -> unknown.add(Kind.CLIENT_FAILED, problem));
-        notes.alarms().forEach(alarm -> unknown.add(Kind.VERIFIER_ALARM, "the tool reported a problem in " + alarm));
-        notes.untested().forEach(problem -> unknown.add(Kind.STATE_NOT_REACHED, "vacuous: " + problem));
+        Stream.of(NoteKind.values()).forEach(kind -> unknown.notes(kind, notes));
         unknown.traffic(!new TestedDumps(checked).isEmpty());
         unknown.faults();
         if (history.requiresFinalRead()) {
@@ -70,10 +70,45 @@ final class UnknownReasons {
                         "vacuous: no record of the tiered topic " + topic
                                 + " was read after all replicas had deleted it locally"));
         checked.partitions().forEach(partition -> unknown.unrequestedRecreation(partition.name()));
+        unknown.cleanup(checked);
         unknown.stalls(checked);
         unknown.unseen(checked.findings());
 
         return unknown.reasons;
+    }
+
+    /** Adds the reasons of the notes of one kind. The switch makes each new kind say whether it decides. */
+    private void notes(NoteKind kind, RunNotes notes) {
+        List<String> problems = notes.problemsOf(kind);
+        reasons.addAll(
+                switch (kind) {
+                    case RECOVERY -> each(Kind.NOT_RECOVERED, "recovery: ", notes.recoveryProblems());
+                    case STOPPED -> each(Kind.STOPPED_EARLY, "", notes.stopped());
+                    case UNTESTED -> each(Kind.STATE_NOT_REACHED, "vacuous: ", problems);
+                    case NOT_IN_EFFECT -> each(Kind.SETTING_NOT_IN_EFFECT, "", problems);
+                    case NEVER_READY -> each(Kind.CLUSTER_NOT_READY, "", problems);
+                    case CLIENT -> each(Kind.CLIENT_FAILED, "", problems);
+                    case ALARM -> each(Kind.VERIFIER_ALARM, "the tool reported a problem in ", problems);
+                    case RECOVERED, END_OF_HISTORY, WARNING -> List.of();
+                });
+    }
+
+    private static List<UnknownReason> each(Kind kind, String prefix, List<String> problems) {
+        return problems.stream()
+                .map(problem -> new UnknownReason(kind, prefix + problem))
+                .toList();
+    }
+
+    /** Requires that the cleanup which the scenario asks for has removed a record of each topic that was read. */
+    private void cleanup(CheckResult checked) {
+        CleanedRecords.byTopic(checked).forEach((topic, count) -> {
+            if (count == 0 && history.expectations().cleaned().contains(topic)) {
+                add(
+                        Kind.NOTHING_CLEANED,
+                        "vacuous: compaction or retention removed no record of " + topic + "; add the fault 'clean'"
+                                + " and, for compaction, 'record-keys', or list the setting in 'unchecked-settings'");
+            }
+        });
     }
 
     /**
@@ -163,7 +198,6 @@ final class UnknownReasons {
     }
 
     private void faults() {
-        history.faults().notes().stopped().forEach(message -> add(Kind.STOPPED_EARLY, message));
         optionalFaults();
         for (RecordedFault fault : history.faults().all()) {
             String name = "fault " + fault.describe();
@@ -182,7 +216,6 @@ final class UnknownReasons {
                     .ifPresent(problem -> add(failure, name + " failed: " + problem));
         }
         history.faults().unmatchedEndErrors().forEach(problem -> add(Kind.FAULT_FAILED, "fault " + problem));
-        history.faults().notes().recoveryProblems().forEach(problem -> add(Kind.NOT_RECOVERED, "recovery: " + problem));
     }
 
     /**

@@ -54,7 +54,8 @@ public record HistoryHeader(
             "max-unavailable-ms",
             "max-send-ms",
             "load",
-            "witness");
+            "witness",
+            "cleaned");
 
     /** The fields that decide what is checked. A header may have any others, unless they look like one of these. */
     private static final List<String> DECIDING_FIELDS = List.of("contract", "assume", "require", "expect", "topics");
@@ -188,6 +189,9 @@ public record HistoryHeader(
                         expect.withObjectProperty("max-send-ms").put(percentile.json(), limit));
         expectations.load().ifPresent(load -> expect.set("load", StrictJson.MAPPER.valueToTree(load)));
         expectations.witness().ifPresent(witness -> expect.put("witness", witness.json()));
+        expectations
+                .cleaned()
+                .forEach(topic -> expect.withArrayProperty("cleaned").add(topic));
         if (!expectations.finalRead()) {
             expect.put("final-read", false);
         }
@@ -271,7 +275,8 @@ public record HistoryHeader(
                         limit(expect, "max-stall-ms"), limit(expect, "max-unavailable-ms"), sendLimits(expect)),
                 StrictJson.field(expect, "end", Boolean.class).orElse(false),
                 StrictJson.field(expect, "load", Load.class),
-                StrictJson.field(expect, "witness", WorkloadWitness.class));
+                StrictJson.field(expect, "witness", WorkloadWitness.class),
+                StrictJson.list(expect, "cleaned", String.class));
     }
 
     private static Map<Percentile, Long> sendLimits(JsonNode expect) {
@@ -345,6 +350,7 @@ public record HistoryHeader(
      * @param end whether the history has the event {@code end-of-history}, unless it was cut
      * @param load the load with which the offered one is compared
      * @param witness what the workload must have exercised, besides sends and polls
+     * @param cleaned the topics from which compaction or retention must have removed a record
      */
     public record Expectations(
             long minAcknowledged,
@@ -355,8 +361,10 @@ public record HistoryHeader(
             ProgressLimits progress,
             boolean end,
             Optional<Load> load,
-            Optional<WorkloadWitness> witness) {
+            Optional<WorkloadWitness> witness,
+            List<String> cleaned) {
         public Expectations {
+            cleaned = List.copyOf(cleaned);
             if (minAcknowledged < 1) {
                 throw new IllegalArgumentException("min-acknowledged must be at least 1, got " + minAcknowledged);
             }
@@ -373,7 +381,8 @@ public record HistoryHeader(
                     ProgressLimits.NONE,
                     false,
                     Optional.empty(),
-                    Optional.empty());
+                    Optional.empty(),
+                    List.of());
         }
 
         /** Creates expectations for a history in which all operations are recorded and a final read is required. */
@@ -384,17 +393,36 @@ public record HistoryHeader(
         /** Returns a copy with other limits on stalls and unavailability. */
         public Expectations with(ProgressLimits limits) {
             return new Expectations(
-                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, limits, end, load, witness);
+                    minAcknowledged,
+                    unavailableLimitMs,
+                    finalRead,
+                    sends,
+                    complete,
+                    limits,
+                    end,
+                    load,
+                    witness,
+                    cleaned);
         }
 
         /** Returns a copy that declares the event {@code end-of-history}. */
         public Expectations withEnd() {
             return new Expectations(
-                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, progress, true, load, witness);
+                    minAcknowledged,
+                    unavailableLimitMs,
+                    finalRead,
+                    sends,
+                    complete,
+                    progress,
+                    true,
+                    load,
+                    witness,
+                    cleaned);
         }
 
-        /** Returns a copy with the load that was requested, and with what the workload must exercise. */
-        public Expectations requesting(Optional<Load> requested, Optional<WorkloadWitness> required) {
+        /** Returns a copy with the load that was requested, and with what the run must exercise. */
+        public Expectations requesting(
+                Optional<Load> requested, Optional<WorkloadWitness> required, List<String> toClean) {
             return new Expectations(
                     minAcknowledged,
                     unavailableLimitMs,
@@ -404,7 +432,8 @@ public record HistoryHeader(
                     progress,
                     end,
                     requested,
-                    required);
+                    required,
+                    toClean);
         }
 
         /** Returns the defaults: one acknowledged send, no unavailability limit, and a final read. */

@@ -1,6 +1,7 @@
 package io.sunder.histories.trace;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.sunder.histories.history.StrictJson;
 import io.sunder.histories.history.event.ObserverEvent;
 import java.util.List;
 
@@ -11,9 +12,14 @@ import java.util.List;
  * @param workloadTopics the topics that Sunder's own clients write to
  * @param ownClientPrefix the start of the client ids of Sunder's own producers; empty if they may have any id
  * @param required whether the run cannot be valid unless all writes of external clients are checked
+ * @param expected whether it also cannot be valid without such a write
  */
-@JsonPropertyOrder({"own-client-prefix", "required", "workload-topics"})
-public record ExternalRead(List<String> workloadTopics, String ownClientPrefix, boolean required)
+@JsonPropertyOrder({"expected", "own-client-prefix", "required", "workload-topics"})
+public record ExternalRead(
+        List<String> workloadTopics,
+        String ownClientPrefix,
+        boolean required,
+        @StrictJson.OmittedIfEmpty boolean expected)
         implements ObserverEvent.External {
     /** The {@code f} of the observer's event. */
     public static final String F = "external-read";

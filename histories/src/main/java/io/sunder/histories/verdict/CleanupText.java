@@ -18,7 +18,7 @@ public final class CleanupText {
 
     private static String line(String topic, long count) {
         return count == 0
-                ? "not tested: the final read of " + topic + " shows no removal by compaction or retention"
+                ? "compaction or retention removed no record of " + topic
                 : String.format(
                         Locale.ROOT,
                         "compaction or retention removed %,d record%s of %s",

@@ -113,6 +113,11 @@ public record ClientCoverage(
                 + (unchecked.isEmpty() ? "" : "; others were not checked");
     }
 
+    /** Returns whether any write of the clients was checked, on the wire or by the events that they appended. */
+    public boolean hasCheckedWrites() {
+        return !checked.isEmpty() || unchecked.stream().anyMatch(part -> part.reason == Reason.IN_HISTORY);
+    }
+
     /** Warns of refused writes, unless the results of the application are checked anyway. */
     public Optional<String> warning() {
         return refused.isEmpty() || processingChecked

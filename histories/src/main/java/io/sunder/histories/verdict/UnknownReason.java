@@ -63,8 +63,12 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         TOO_FEW_EFFECTIVE_FAULTS(Category.VACUOUS),
         /** No send was acknowledged before the last fault ended, so the faults had no record to act on. */
         NOTHING_ACKNOWLEDGED_BEFORE_HEAL(Category.VACUOUS),
-        /** Less than half of a rate that the user wrote was offered, and no outage explains that. */
+        /** Too little of a rate that the user wrote was offered, and no outage explains that. */
         RATE_NOT_OFFERED(Category.VACUOUS),
+        /** A setting of the scenario is unknown to its target or client, or another value is in force. */
+        SETTING_NOT_IN_EFFECT(Category.VACUOUS),
+        /** The scenario asks for compaction or a short retention, which removed no record. */
+        NOTHING_CLEANED(Category.VACUOUS),
         /** The workload has no witness, such as a read that a follower served. */
         WORKLOAD_NOT_EXERCISED(Category.VACUOUS),
         /** No record of a tiered topic was read from the remote store. */
@@ -112,7 +116,7 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         UNREAD_RECORDS(Category.MISSING_EVIDENCE, DURABILITY),
         /** An anomaly is legal only if something happened, such as an election, that the history does not record. */
         UNDECIDED_ANOMALY(Category.MISSING_EVIDENCE),
-        /** The user's own clients wrote records, or may have, that could not be checked. */
+        /** The writes of the user's own clients could not be checked, met no fault, or never came. */
         CLIENTS_NOT_CHECKED(Category.MISSING_EVIDENCE, DURABILITY, NO_DUPLICATES),
         /**
          * A guarantee is written in the requirements, but the run has no evidence on which all of it could be checked.

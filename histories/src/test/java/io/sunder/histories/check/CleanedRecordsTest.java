@@ -27,8 +27,8 @@ class CleanedRecordsTest extends HistoryCases {
     @CsvSource(delimiter = '|', textBlock = """
             cleanup-policy=compact | 2=12           | 2 | compaction or retention removed 2 records of a
             retention=limited      | 1=11 2=12      | 1 | compaction or retention removed 1 record of a
-            cleanup-policy=compact | 0=10 1=11 2=12 | 0 | not tested: the final read of a
-            retention=limited      | 0=10 1=11 2=12 | 0 | not tested: the final read of a
+            cleanup-policy=compact | 0=10 1=11 2=12 | 0 | compaction or retention removed no record of a
+            retention=limited      | 0=10 1=11 2=12 | 0 | compaction or retention removed no record of a
             """)
     void aValidVerdictSaysWhetherRecordsWereRemoved(String contract, String read, long count, String text) {
         Verdict verdict = verdict(HISTORY.formatted(contract, "", read));
@@ -37,6 +37,14 @@ class CleanedRecordsTest extends HistoryCases {
         assertEquals(Map.of("a", count), verdict.cleanedRecords());
         assertTrue(verdict.toJson().contains("\"cleaned-records\":{\"a\":" + count + "}"), verdict::toJson);
         assertTrue(VerdictText.render(verdict, false).contains(text));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 0=10 1=11 2=12, UNKNOWN", "a, 2=12, VALID", "b, 0=10 1=11 2=12, VALID"})
+    void aRequestedCleanupMustRemoveARecord(String topic, String read, Verdict.Outcome outcome) {
+        String header = "cleanup-policy=compact cleaned=['" + topic + "']";
+
+        assertEquals(outcome, verdict(HISTORY.formatted(header, "", read)).outcome());
     }
 
     @Test

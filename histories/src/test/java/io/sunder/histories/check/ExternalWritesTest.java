@@ -64,6 +64,8 @@ class ExternalWritesTest {
     private Status status = Status.COMPLETE;
     private long logStart;
     private boolean required;
+    private boolean expected;
+    private boolean waived;
     private boolean traced = true;
     private boolean application;
 
@@ -109,6 +111,33 @@ class ExternalWritesTest {
         write(ALL, plain(0, 7), 2);
 
         assertTrue(coverage(check(plain(0, 7))).contains("were checked; NONE met a fault"));
+        required = true;
+        assertEquals("unknown: ", summary(check(plain(0, 7))));
+    }
+
+    @Test
+    void expectedWritesMustHaveBeenCompared() throws IOException {
+        required = true;
+        assertEquals("valid: ", summary(check()));
+        expected = true;
+        assertEquals("unknown: ", summary(check()));
+
+        write(ALL, plain(0, 7), 1);
+        assertEquals("valid: ", summary(check(plain(0, 7))));
+        status = Status.DELETED;
+        assertEquals("unknown: deleted", summary(check()));
+    }
+
+    @Test
+    void onlyTheUserCanWaiveTheCheckOfTheirClients() throws IOException {
+        required = true;
+        expected = true;
+        traced = false;
+        assertEquals("unknown: no-trace", summary(check()));
+
+        waived = true;
+        assertEquals("valid: no-trace", summary(check()));
+        assertThat(check().guarantees().waived()).isNotEmpty();
     }
 
     @Test
@@ -456,7 +485,7 @@ class ExternalWritesTest {
         lines.add(observed(
                 lines.size() - 1,
                 ExternalRead.F,
-                EventJson.write(new ExternalRead(List.of("workload"), "sunder-", required))));
+                EventJson.write(new ExternalRead(List.of("workload"), "sunder-", required, expected))));
         long end = log.length == 0 ? 0 : log[log.length - 1].lastOffset() + 1;
         ContractOverrides settings = ContractOverrides.ofJson(JSON.readTree(contract));
         FinalBatches batches = new FinalBatches("orders-0", status, logStart, end, settings, List.of(log));
@@ -464,7 +493,9 @@ class ExternalWritesTest {
         if (traced) {
             trace.write(directory.resolve(TraceFile.NAME));
         }
-        return Histories.check(Files.write(directory.resolve("history.jsonl"), lines), Requirements.CONTRACT);
+        return Histories.check(
+                Files.write(directory.resolve("history.jsonl"), lines),
+                Requirements.CONTRACT.allowingMissingEvidence(waived));
     }
 
     private static String observed(int index, String f, JsonNode value) {

@@ -189,11 +189,10 @@ class FaultImpactTest {
     @ParameterizedTest
     @CsvSource({
         "1, true, true, VALID",
-        "2, true, true, VALID",
-        "3, true, true, UNKNOWN",
+        "2, true, true, UNKNOWN",
         "500, true, false, VALID",
-        "4, false, true, VALID",
-        "500, false, true, UNKNOWN",
+        "1, false, true, VALID",
+        "2, false, true, UNKNOWN",
         "500, false, false, VALID"
     })
     void aLoopMustOfferItsShareOfAWrittenRate(int rate, boolean openLoop, boolean written, Verdict.Outcome outcome)

@@ -55,7 +55,7 @@ final class DryRun {
     private void checkOne(String source) {
         String text = ScenarioLibrary.resolve(source);
         RunSettings settings = debug.applyTo(options.settings(options.parse(source, text), text));
-        validate(source, settings);
+        boolean inEffect = validate(source, settings);
         String name = settings.scenario().name();
         String first = sourceByName.putIfAbsent(name, source);
         if (first != null) {
@@ -64,7 +64,10 @@ final class DryRun {
         }
         List<Privilege> privileges = Privileges.of(settings.scenario());
         String uses = privileges.isEmpty() ? "" : "; with your rights, it uses:\n" + Privilege.describe(privileges);
-        System.out.println(Printable.lines(source + ": ok" + uses, false));
+        System.out.println(Printable.lines(source + (inEffect ? ": ok" : ": cannot pass") + uses, false));
+        if (!inEffect && exitCode == ExitCode.VALID) {
+            exitCode = ExitCode.UNKNOWN;
+        }
     }
 
     private void reportErrors(String source, Runnable check) {
@@ -78,11 +81,12 @@ final class DryRun {
     }
 
     /**
-     * Performs all checks that need no cluster, and prints their warnings on standard error.
+     * Performs all checks that need no cluster, and prints the settings without effect on standard error.
      *
+     * @return false if there is such a setting, so that the verdict would be unknown at best
      * @throws ScenarioException if the scenario cannot run with these settings
      */
-    static void validate(String source, RunSettings settings) {
+    static boolean validate(String source, RunSettings settings) {
         try {
             ClusterSpec cluster = settings.cluster();
             cluster.target().requireControllers(cluster.controllers());
@@ -90,7 +94,8 @@ final class DryRun {
             throw new ScenarioException(source, String.valueOf(e.getMessage()));
         }
         Validation.require(settings);
-        RequestComparison.beforeStart(settings)
-                .forEach(warning -> System.err.println(Printable.line("sunder: warning: " + source + ": " + warning)));
+        List<String> ignored = RequestComparison.beforeStart(settings);
+        ignored.forEach(problem -> System.err.println(Printable.line("sunder: " + source + ": " + problem)));
+        return ignored.isEmpty();
     }
 }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
             "  sunder up quickstart -- pytest   a test suite under a scenario's faults",
             "",
             "The command's environment has SUNDER_HISTORY, SUNDER_RUN, and an application's variables, such as SUNDER_BOOTSTRAP.",
-            "The exit code is 1 if the command fails, otherwise that of the verdict, which is unknown if a fault was refused."
+            "The exit code is 1 if the command fails, otherwise that of the verdict, which is unknown if a fault was refused or your clients' writes were not checked."
         })
 final class UpCommand implements Callable<Integer> {
     private static final String DEFAULT_SCENARIO = "name: up\nworkload: {producers: 1, consumers: 1, rate: 20}\n";
@@ -79,6 +79,7 @@ final class UpCommand implements Callable<Integer> {
             throw new UsageException("write -- before the command: sunder up SCENARIO -- COMMAND");
         }
         program.stream().findFirst().ifPresent(this::requireExecutable);
+        options.withOwnClients();
         Scenario written = named.isEmpty()
                 ? options.parse("up", DEFAULT_SCENARIO)
                 : options.parse(named.get(0), ScenarioLibrary.resolve(named.get(0)));

@@ -79,7 +79,7 @@ class KafkaAsDistributedIT {
         assertThat(verdict().path("warnings").values())
                 .singleElement()
                 .asString()
-                .contains("the producer and the consumer of this build were not tested");
+                .contains("to test the producer and the consumer of this build");
         assertThat(verdict().at("/tested/broker/version").asString()).isEqualTo(OLD_VERSION);
         assertThat(verdict()
                         .at("/tested/settings/broker/zookeeper.session.timeout.ms/default")

@@ -38,7 +38,6 @@ import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.RunHeading;
-import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.event.ObserverEvent.Source;
 import java.time.Duration;
 import java.util.List;
@@ -159,7 +158,8 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
         Observer observer = setup.observer();
         RunPart parts = new RunParts();
         TopicContracts initial = setup.prepare(parts, clients.hello());
-        Provenance provenance = RunProvenance.of(run.settings(), setup.describeNodes(initial), clients.hello());
+        RunProvenance.RunningNodes running = setup.describeNodes(initial);
+        Provenance provenance = RunProvenance.of(run.settings(), running, clients.hello());
         HistoryHeader header = RunHeader.of(initial.scenario(), run.directory(), initial.settings(), provenance);
         run.console()
                 .print(RunHeading.of(
@@ -176,6 +176,7 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
                 TraceRecorder.Recording trace =
                         bed.trace().begin(run.directory().trace(), traceBytes, journal.forTrace())) {
             run.stop().awaitingCheck(new UncheckedRun(run.directory(), () -> closeEarly(trace, journal)));
+            running.differences().forEach(journal.recorder()::record);
             observer.repeat(NodeJournal.POLL_INTERVAL, nodes::poll);
             // External clients may create topics, whose elections decide whether a loss is legal.
             boolean allTopics =
@@ -190,7 +191,7 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
             pollController.run();
             run.saveEvidence("the nodes' last log lines", () -> logs.poll(journal.elapsed()));
             if (bed.cluster().target().jvm().isPresent()) {
-                logs.unusableLogs().ifPresent(warning -> journal.note(NoteKind.WARNING, List.of(warning)));
+                logs.unusableLogs().ifPresent(journal.recorder()::record);
             }
         }
     }

@@ -25,6 +25,7 @@ import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -212,6 +213,7 @@ public record Scenario(
      * @param maxSendLatency the latencies of sends above which the run fails
      * @param traceMb the compressed size in MiB at which the protocol trace ends; with 0, none is recorded
      * @param allowMissingEvidence whether the run can be valid although evidence is missing
+     * @param unchecked the settings that need not have an effect for the run to be valid
      */
     public record Limits(
             Duration time,
@@ -222,7 +224,8 @@ public record Scenario(
             Optional<Duration> maxUnavailable,
             Map<Percentile, Duration> maxSendLatency,
             int traceMb,
-            boolean allowMissingEvidence) {
+            boolean allowMissingEvidence,
+            UncheckedSettings unchecked) {
         /** The time limit of a scenario that has no steps and sets none. */
         static final Duration DEFAULT_TIME = Duration.ofSeconds(45);
 
@@ -260,7 +263,23 @@ public record Scenario(
                     Optional.of(limit),
                     maxSendLatency,
                     traceMb,
-                    allowMissingEvidence);
+                    allowMissingEvidence,
+                    unchecked);
+        }
+
+        /** Returns a copy in which other settings need not have an effect. */
+        public Limits withUnchecked(UncheckedSettings settings) {
+            return new Limits(
+                    time,
+                    afterLastHeal,
+                    recovery,
+                    minAcknowledged,
+                    unavailable,
+                    maxUnavailable,
+                    maxSendLatency,
+                    traceMb,
+                    allowMissingEvidence,
+                    settings);
         }
 
         /** Returns a copy with other values of the three limits that decide when the workload ends. */
@@ -274,7 +293,8 @@ public record Scenario(
                     maxUnavailable,
                     maxSendLatency,
                     traceMb,
-                    allowMissingEvidence);
+                    allowMissingEvidence,
+                    unchecked);
         }
     }
 
@@ -465,6 +485,11 @@ public record Scenario(
 
     public Scenario withLimits(Limits limits) {
         return copy(draft -> draft.limits = limits);
+    }
+
+    /** Returns a copy in which further settings need not have an effect; see {@link UncheckedSettings}. */
+    public Scenario withUnchecked(Collection<String> patterns) {
+        return withLimits(limits.withUnchecked(limits.unchecked().and(patterns)));
     }
 
     /** Returns a copy with another time limit, which also caps how long faults wait for their triggers. */

@@ -310,7 +310,11 @@ public final class ScenarioFile {
                 file.find("trace-limit-mb").isPresent()
                         ? file.integer("trace-limit-mb")
                         : Scenario.Limits.UNLIMITED_TRACE,
-                file.find("allow-missing-evidence").map(YamlValue::bool).orElse(false));
+                file.find("allow-missing-evidence").map(YamlValue::bool).orElse(false),
+                new UncheckedSettings(file.find(UncheckedSettings.KEY).stream()
+                        .flatMap(names -> names.list().stream())
+                        .map(YamlValue::text)
+                        .toList()));
     }
 
     private static Map<Percentile, Duration> latencies(YamlValue value) {

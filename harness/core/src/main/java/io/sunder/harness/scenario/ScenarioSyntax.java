@@ -160,6 +160,14 @@ public final class ScenarioSyntax {
                             ScalarSyntax.BOOLEAN,
                             "Whether the run can be valid although evidence is missing, as when the trace ends early.")
                     .orElse(false),
+            key(
+                            UncheckedSettings.KEY,
+                            new ListSyntax(
+                                    ScalarSyntax.matching(
+                                            "[^*@]+[*]?|[*]", "is not the name of a setting, or a prefix and *"),
+                                    0),
+                            "Settings of nodes, topics and clients that need not have an effect, such as those of a plug-in: [NAME, PREFIX.*].")
+                    .withSynonyms("plugin-settings", "plug-in-settings"),
             key("seed", ScalarSyntax.integer(Long.MIN_VALUE, Long.MAX_VALUE), "The seed for all random choices.")
                     .orElse(1),
             key(

@@ -188,6 +188,8 @@ public final class ScenarioWriter {
                 YamlMapping.unless(Scenario.Limits.UNLIMITED_TRACE, limits.traceMb()),
                 "allow-missing-evidence",
                 YamlMapping.unless(false, limits.allowMissingEvidence()),
+                UncheckedSettings.KEY,
+                YamlMapping.unless(List.of(), limits.unchecked().patterns()),
                 "seed",
                 scenario.seed(),
                 "require",

@@ -1,5 +1,7 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -11,6 +13,7 @@ import io.sunder.harness.scenario.Scenario;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
@@ -22,6 +25,7 @@ final class ClassCluster implements AutoCloseable {
     private final Semaphore turn = new Semaphore(1);
     private final ReusableCluster cluster;
     private volatile Optional<TestRun> current = Optional.empty();
+    private final List<Item> clientWrites = new CopyOnWriteArrayList<>();
 
     /** Starts the cluster, and creates its topics. */
     ClassCluster(SunderTest annotation, RunSettings settings) throws InterruptedException {
@@ -65,7 +69,7 @@ final class ClassCluster implements AutoCloseable {
     TestRun begin(RunSettings settings, Console console) throws InterruptedException {
         turn.acquire();
         try {
-            var clients = new ExternalClients(List.of(annotation.clientTopics()), false, () -> true, true);
+            var clients = ExternalClients.ofTest(List.of(annotation.clientTopics()), () -> true, true);
             current = Optional.of(TestRun.begin(
                     settings,
                     !annotation.scenario().isEmpty(),
@@ -80,6 +84,18 @@ final class ClassCluster implements AutoCloseable {
             current = Optional.empty();
             turn.release();
             throw e;
+        }
+    }
+
+    /** Notes whether the clients of a test that has passed have written. */
+    void add(Item writesOfTest) {
+        clientWrites.add(writesOfTest);
+    }
+
+    /** Fails if the clients of no test have written. A single test need not, since the topics may be another's. */
+    void requireClientWrites() {
+        if (!clientWrites.isEmpty() && clientWrites.stream().noneMatch(item -> item.result() == Result.PASSED)) {
+            Failures.requirePassed(clientWrites, _ -> List.of());
         }
     }
 

@@ -62,11 +62,12 @@ public final class HistoryAssert {
      */
     Item clientWrites() {
         boolean wrote = verdict().clients().stream()
-                .anyMatch(own -> !own.checked().isEmpty() || !own.unchecked().isEmpty());
+                .anyMatch(own -> own.hasCheckedWrites()
+                        || !verdict().guarantees().waived().isEmpty());
         return wrote
                 ? new Item.Check("your clients have written", 1, 0)
                 : new Item.Untested(
-                        "the test has clientTopics, but no client of yours had a write acknowledged; connect them to cluster.bootstrapServers()");
+                        "the test has clientTopics, but no acknowledged write of your clients was checked; connect them to cluster.bootstrapServers()");
     }
 
     /**

@@ -105,7 +105,10 @@ final class SunderExtension
     public void afterAll(ExtensionContext context) {
         CLASSES.remove(context.getRequiredTestClass());
         Optional.ofNullable(context.getStore(NAMESPACE).remove(ClassCluster.class, ClassCluster.class))
-                .ifPresent(ClassCluster::close);
+                .ifPresent(cluster -> {
+                    cluster.close();
+                    cluster.requireClientWrites();
+                });
     }
 
     @Override
@@ -237,9 +240,9 @@ final class SunderExtension
             HistoryAssert check = new HistoryAssert(history);
             List<Item> items = new ArrayList<>(run.unfinishedAssertions());
             items.add(history.item(run.expected()));
-            // The topics of a shared cluster may be those of another test.
-            if (annotation(context).clientTopics().length > 0 && shared(context).isEmpty()) {
-                items.add(check.clientWrites());
+            if (annotation(context).clientTopics().length > 0) {
+                Item writes = check.clientWrites();
+                shared(context).ifPresentOrElse(cluster -> cluster.add(writes), () -> items.add(writes));
             }
             publish(check.require(items), history.verdict(), context);
             run.directory().ifPresent(passed -> passed.delete());
@@ -248,18 +251,14 @@ final class SunderExtension
         }
     }
 
-    /** A test that passes still says what was not checked. Few tools show entries, so warnings are also printed. */
+    /** Few tools show entries, so warnings are also printed. */
     private static void publish(Decision decision, Verdict verdict, ExtensionContext context) {
         String summary = Printable.line(decision.firstLine()) + "\n" + VerdictText.overview(verdict)
                 + verdict.warnings().stream()
                         .map(warning -> "warning: " + Printable.line(warning) + "\n")
                         .collect(Collectors.joining());
         context.publishReportEntry("sunder.result", summary);
-        boolean expectsClients = annotation(context).clientTopics().length > 0;
-        boolean clientsUntested = verdict.clients().stream()
-                .anyMatch(own ->
-                        own.missedFaults() || (expectsClients && own.checked().isEmpty()));
-        if (decision.damaged() || clientsUntested || !verdict.warnings().isEmpty()) {
+        if (decision.damaged() || !verdict.warnings().isEmpty()) {
             System.err.print("sunder: warning: " + context.getDisplayName() + ": " + summary);
         }
     }

@@ -80,7 +80,7 @@ final class TestRun implements RunListener, AutoCloseable {
                         fullScenario,
                         console,
                         (stop, run) -> new ScenarioRunner(settings, console, stop, Clock.system())
-                                .with(new ExternalClients(clientTopics, false, () -> run.addressRequested))
+                                .with(ExternalClients.ofTest(clientTopics, () -> run.addressRequested, false))
                                 .execute(Instant.now(), run))
                 .withTopics(clientTopics, TestTopics.Start.EMPTY);
     }

@@ -9,6 +9,7 @@ import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.run.plan.VacuousParts;
 import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Overrides;
@@ -74,6 +75,7 @@ final class TestSettings {
         Scenario scenario = withClientTopics(read, annotation, namesTopics)
                 .withTarget(Target.parse(read.target()).toString())
                 .withSeed(seed);
+        VacuousParts.refuse(scenario, Target.parse(scenario.target()), true);
         Map<String, String> images = new HashMap<>();
         for (String kind : List.of("kafka", "target-broker", "toxiproxy")) {
             parameter.apply("sunder.image." + kind).ifPresent(image -> images.put(kind, image));

@@ -50,7 +50,7 @@ class TrunkNightIT {
         assertThat(outcome()).as(output).isIn("passed", "pending");
         assertThat(output)
                 .contains("not tested (the target lacks them): tiered-storage")
-                .doesNotContain("replication checked in", "the build lacks", "of this build were not tested");
+                .doesNotContain("replication checked in", "the build lacks", "the consumer of this build too");
         assertThat(Files.readString(directory.resolve("night/coverage/changed-lines.txt")))
                 .containsPattern("never +kafka/server/AclApis.scala")
                 .containsPattern("often +kafka/server/BrokerServer.scala");

@@ -135,6 +135,22 @@ public final class ExternalWrites {
         coverage.unchecked().stream()
                 .filter(part -> isGap(part.reason()))
                 .forEach(part -> reportGap(part, summary, report));
+        if (read.required() && coverage.missedFaults()) {
+            reportUnchecked("your clients wrote only after the last fault had ended", report);
+        } else if (read.expected()
+                && !coverage.hasCheckedWrites()
+                && coverage.unchecked().stream().noneMatch(part -> isGap(part.reason()))) {
+            reportUnchecked("no acknowledged write of your clients could be compared with the log", report);
+        }
+    }
+
+    /** The user can waive what the choice of their clients or settings hides, as with TLS. */
+    private void reportUnchecked(String why, Report report) {
+        if (history.requirements().allowsMissingEvidence()) {
+            report.add(new MissingEvidence("the writes of your clients", why, COMPARED));
+        } else {
+            report.add(new UnknownReason(UnknownReason.Kind.CLIENTS_NOT_CHECKED, "not checked: " + why));
+        }
     }
 
     private SortedMap<String, Long> refused() {
@@ -176,8 +192,10 @@ public final class ExternalWrites {
             return;
         }
         COMPARED.forEach(guarantee -> report.untested(guarantee, part.subject(), part.why()));
-        if (preventsValid(part.reason())) {
+        if (Set.of(Reason.UNREAD, Reason.NO_MARKER, Reason.WORKLOAD_TOPIC).contains(part.reason())) {
             report.add(new UnknownReason(UnknownReason.Kind.CLIENTS_NOT_CHECKED, "not checked: " + part.describe()));
+        } else if (read.required()) {
+            reportUnchecked(part.describe(), report);
         }
     }
 
@@ -300,12 +318,5 @@ public final class ExternalWrites {
             case UNREAD, NO_MARKER, WORKLOAD_TOPIC, NO_TRACE, INCOMPLETE_TRACE, ACKS_0 -> true;
             case IN_HISTORY, NOT_COMMITTED, DELETED, AFTER_FINAL_READ -> false;
         };
-    }
-
-    /** Returns whether a run with such writes is unknown. */
-    private boolean preventsValid(Reason reason) {
-        return read.required()
-                || Set.of(Reason.UNREAD, Reason.NO_MARKER, Reason.WORKLOAD_TOPIC)
-                        .contains(reason);
     }
 }

@@ -15,6 +15,8 @@ import io.sunder.histories.history.HistoryHeader.Load;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.UnknownReason;
+import io.sunder.histories.verdict.Warning;
+import io.sunder.histories.verdict.Warning.Advice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,14 +30,11 @@ import java.util.concurrent.TimeUnit;
  * slow down during a fault, so only its time without faults counts.
  */
 public final class OfferedLoad {
-    /** Below this share of any rate, the verdict has a warning. */
-    private static final double WARNING_SHARE = 0.9;
+    /** Below this share of a written rate in the time without faults, the run has not tested the requested load. */
+    private static final double FULL_SHARE = 0.9;
 
-    /** Below this share of a written rate, the run has not tested the requested load. */
-    private static final double REQUIRED_SHARE = 0.5;
-
-    /** The same for a closed loop, which also slows down with the machine. */
-    private static final double REQUIRED_SHARE_OF_CLOSED_LOOP = 0.25;
+    /** The same during a fault, which may block the producers for a part of its time. */
+    private static final double SHARE_DURING_FAULT = 0.5;
 
     /** The shortest time over which a rate is checked, since a rate is a number of sends per second. */
     private static final double MIN_SECONDS = 1;
@@ -43,17 +42,16 @@ public final class OfferedLoad {
     private OfferedLoad() {}
 
     /** Returns a warning about the row with the fewest offered sends, if they clearly fall short of the rate. */
-    public static Optional<String> warning(HistoryIndex history, List<FaultImpact> rows) {
+    public static Optional<Warning> warning(HistoryIndex history, List<FaultImpact> rows) {
         return history.expectations()
                 .load()
                 .filter(Load::openLoop)
                 .flatMap(load -> rows.stream()
                         .filter(row -> fallsShort(
-                                row.offeredPerSecond() * seconds(row),
-                                WARNING_SHARE * (double) load.rate(),
-                                seconds(row)))
+                                row.offeredPerSecond() * seconds(row), FULL_SHARE * (double) load.rate(), seconds(row)))
                         .min(Comparator.comparingDouble(FaultImpact::offeredPerSecond))
-                        .map(row -> describe(row, load) + "; the producers were blocked, or the machine is too slow"));
+                        .map(row -> Advice.OBSERVATION.of(
+                                describe(row, load) + "; the producers were blocked, or the machine is too slow")));
     }
 
     /** Makes the verdict unknown if a written rate was not offered, not counting the time of outages. */
@@ -64,12 +62,12 @@ public final class OfferedLoad {
             return;
         }
         boolean open = load.get().openLoop();
-        double required = (open ? REQUIRED_SHARE : REQUIRED_SHARE_OF_CLOSED_LOOP)
-                * (double) load.get().rate();
         List<FaultImpact> rows = ImpactTable.of(history, run.partitions().partitions());
         Map<Part, SendTotals> parts = SendTotals.byPart(history);
         for (int i = 0; i < rows.size(); i++) {
             FaultImpact row = rows.get(i);
+            double required = (row.faults().isEmpty() ? FULL_SHARE : SHARE_DURING_FAULT)
+                    * (double) load.get().rate();
             SendTotals sends = parts.getOrDefault(new Part(FaultPeriods.WITHOUT_FAULTS + i, false), new SendTotals());
             if ((open || row.faults().isEmpty())
                     && fallsShort((double) sends.offered(), required, seconds(row))

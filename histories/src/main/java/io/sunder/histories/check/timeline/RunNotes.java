@@ -48,7 +48,8 @@ public final class RunNotes {
         return Collections.unmodifiableMap(steps);
     }
 
-    private List<String> problemsOf(NoteKind kind) {
+    /** Returns the problems that the notes of one kind list. */
+    public List<String> problemsOf(NoteKind kind) {
         return List.copyOf(problems.getOrDefault(kind, List.of()));
     }
 
@@ -66,11 +67,6 @@ public final class RunNotes {
         return nonBlankProblemsOf(NoteKind.STOPPED);
     }
 
-    /** Returns what the scenario was meant to test, and the run did not reach. */
-    public List<String> untested() {
-        return problemsOf(NoteKind.UNTESTED);
-    }
-
     /** Returns the missing evidence that the history records as events. */
     public List<MissingEvidence> missingEvidence() {
         return List.copyOf(missingEvidence);
@@ -79,16 +75,6 @@ public final class RunNotes {
     /** Returns the reasons why the cluster never became ready. */
     public List<String> neverReady() {
         return problemsOf(NoteKind.NEVER_READY);
-    }
-
-    /** Returns the failures of external client programs. */
-    public List<String> clientProblems() {
-        return problemsOf(NoteKind.CLIENT);
-    }
-
-    /** Returns the problems that the tools whose logs were imported had reported themselves. */
-    public List<String> alarms() {
-        return problemsOf(NoteKind.ALARM);
     }
 
     /** Returns the caveats about the run that do not affect the verdict. */

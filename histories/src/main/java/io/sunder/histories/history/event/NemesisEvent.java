@@ -29,6 +29,8 @@ public sealed interface NemesisEvent extends RunEvent
         STOPPED,
         /** The run did not reach something that its scenario was meant to test. */
         UNTESTED,
+        /** Settings of the scenario are not in effect. */
+        NOT_IN_EFFECT,
         /** The history is complete. */
         END_OF_HISTORY,
         /** The cluster never became ready. */

@@ -11,6 +11,7 @@ import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.run.Adaptation;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
+import io.sunder.harness.run.plan.VacuousParts;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Requirements;
@@ -40,6 +41,8 @@ public final class RunOptions {
     private boolean adapt;
 
     /** For each scenario that was parsed, by its source, the required faults that {@code --adapt} has omitted. */
+    private boolean ownClients;
+
     private final Map<String, List<String>> omitted = new LinkedHashMap<>();
 
     @Option(names = "--brokers", paramLabel = "N", description = "Number of brokers.")
@@ -133,7 +136,7 @@ public final class RunOptions {
      */
     public Scenario parse(String source, String text) {
         Scenario scenario = trust.parse(source, text, overrides());
-        printWarnings(scenario);
+        review(scenario, ownClients);
         if (!adapt) {
             return scenario;
         }
@@ -162,18 +165,26 @@ public final class RunOptions {
                 .toList();
     }
 
+    /** Declares that the user's own clients take part in the scenarios that are parsed from now on. */
+    public RunOptions withOwnClients() {
+        ownClients = true;
+        return this;
+    }
+
     /**
-     * Prints the {@link ScenarioWarnings}. They go to standard error, so that no option for quiet output hides them.
+     * Refuses the {@link VacuousParts} of a scenario, and prints its {@link ScenarioWarnings}. They go to standard
+     * error, so that no option for quiet output hides them.
      */
-    public static void printWarnings(Scenario scenario) {
+    public static void review(Scenario scenario, boolean ownClients) {
         Target tested;
         try {
             tested = Target.parse(scenario.target());
         } catch (IllegalArgumentException e) {
             return; // reported together with the other settings of the cluster
         }
+        VacuousParts.refuse(scenario, tested, ownClients);
         ScenarioWarnings.of(scenario, tested)
-                .forEach(warning -> System.err.println(Printable.line("sunder: warning: " + warning)));
+                .forEach(warning -> System.err.println(Printable.line("sunder: warning: " + warning.text())));
     }
 
     /** Returns the settings of a run, or throws a usage error if its cluster or images are invalid. */

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -83,7 +84,7 @@ final class AppendedEvents implements AutoCloseable {
 
     private final List<String> problems = new ArrayList<>();
     private volatile boolean closing;
-    private long count;
+    private final AtomicLong count = new AtomicLong();
     private boolean anyAcknowledged;
 
     /**
@@ -145,7 +146,7 @@ final class AppendedEvents implements AutoCloseable {
         if (!(JSON.readTree(line) instanceof ObjectNode json)) {
             throw new MalformedEventException(NOT_AN_OBJECT);
         }
-        json.remove(List.of("time", "commit-invoked")).put("index", count);
+        json.remove(List.of("time", "commit-invoked")).put("index", count.get());
         Event event = new Event();
         try (JsonParser tokens = JSON.treeAsTokens(json)) {
             tokens.nextToken();
@@ -170,7 +171,7 @@ final class AppendedEvents implements AutoCloseable {
         json.remove(List.of("index", "process", "type", "f", "value")).forEachEntry(fields::put);
         history.operationWith(fields, event.type(), FIRST_PROCESS + (int) event.process(), event.f(), value);
         anyAcknowledged |= event.type() == EventType.OK && event.sends() > 0;
-        count++;
+        count.incrementAndGet();
     }
 
     private void requireMatchingCompletion(Event event) {
@@ -283,9 +284,9 @@ final class AppendedEvents implements AutoCloseable {
         return bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** Returns the number of recorded events. Call it after {@link #finish}. */
+    /** Returns the number of events that have been recorded so far. */
     long count() {
-        return count;
+        return count.get();
     }
 
     @Override

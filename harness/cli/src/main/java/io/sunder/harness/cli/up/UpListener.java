@@ -88,20 +88,10 @@ public final class UpListener implements RunListener, AutoCloseable {
                         topic.replicationFactor(),
                         topic.replicas(),
                         topic.config()));
-        Scenario.Limits limits = userScenario.limits();
         return userScenario
                 .withTopics(
                         Stream.concat(userScenario.topics().stream(), copies).toList())
-                .withLimits(new Scenario.Limits(
-                        limits.time(),
-                        limits.afterLastHeal(),
-                        limits.recovery(),
-                        1,
-                        limits.unavailable(),
-                        limits.maxUnavailable(),
-                        limits.maxSendLatency(),
-                        limits.traceMb(),
-                        limits.allowMissingEvidence()));
+                .withLimits(userScenario.limits().withMinAcknowledged(1));
     }
 
     private static String copyName(String topic) {
@@ -163,10 +153,14 @@ public final class UpListener implements RunListener, AutoCloseable {
         console.print("stop      'sunder fault quit'; after Ctrl-C, the verdict is unknown at best");
     }
 
-    /** Returns the user's clients, which have the topics of the user's scenario. */
+    /** Returns the user's clients, which have the topics of the user's scenario. A command must give some evidence. */
     public ExternalClients clients() {
         return new ExternalClients(
-                userScenario.topics().stream().map(TopicSpec::name).toList(), !command.isEmpty(), () -> false);
+                userScenario.topics().stream().map(TopicSpec::name).toList(),
+                !command.isEmpty(),
+                () -> !command.isEmpty() && describeAppended().isEmpty(),
+                () -> true,
+                false);
     }
 
     @Override

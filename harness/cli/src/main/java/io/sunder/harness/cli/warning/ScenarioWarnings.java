@@ -1,49 +1,30 @@
 package io.sunder.harness.cli.warning;
 
 import io.sunder.harness.broker.Target;
-import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.link.MisdirectedLinks;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.verdict.Warning;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the parts of a valid scenario that probably do not test what their author meant. */
 public final class ScenarioWarnings {
     private ScenarioWarnings() {}
 
-    /** Returns one line for each such part, with the form that was probably meant. */
-    public static List<String> of(Scenario scenario, Target target) {
-        return Stream.of(
-                        misdirectedLinks(scenario, target),
-                        Stream.concat(RedrawnRoles.in(scenario), TrivialSteps.in(scenario.schedule()))
-                                .map(warning -> scenario.name() + ": " + warning),
-                        unknownIds(scenario),
-                        unusedRemoteStorage(scenario).stream())
-                .flatMap(warnings -> warnings)
-                .toList();
-    }
-
     /**
-     * Warns if remote storage is enabled but no topic uses it. That is not an error, because the scenario may serve as
-     * a control, or another program may create the topics.
+     * Returns a warning for each such part, with the form that was probably meant. A fault that misses its traffic has
+     * no witness, which the verdict reports.
      */
-    private static Optional<String> unusedRemoteStorage(Scenario scenario) {
-        return RemoteStore.isEnabled(scenario.cluster().properties())
-                        && scenario.topics().stream().noneMatch(topic -> topic.isTiered() || topic.existing())
-                ? Optional.of(scenario.name() + ": no topic is tiered, so the run does not test remote storage; add"
-                        + " 'remote.storage.enable: true' to the 'config' of a topic")
-                : Optional.empty();
-    }
-
-    private static Stream<String> unknownIds(Scenario scenario) {
-        return scenario.faults().stream()
-                .flatMap(spec -> UnknownIds.in(spec.fault(), scenario)
-                        .map(warning -> scenario.name() + ", fault " + spec.id() + ": " + warning));
+    public static List<Warning> of(Scenario scenario, Target target) {
+        return Stream.concat(
+                        misdirectedLinks(scenario, target),
+                        RedrawnRoles.in(scenario).map(warning -> scenario.name() + ": " + warning))
+                .map(Warning.Advice.PROBABLY_UNINTENDED::of)
+                .toList();
     }
 
     private static Stream<String> misdirectedLinks(Scenario scenario, Target target) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.histories.verdict.Warning;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,54 +27,9 @@ class ScenarioWarningsTest {
     }
 
     private static List<String> warnings(Scenario scenario) {
-        return ScenarioWarnings.of(scenario, Target.parse(scenario.target()));
-    }
-
-    private static List<String> warningsOfSteps(String steps) {
-        return warnings(ScenarioFile.parse(
-                "s.yaml",
-                named("nodes: {old: leader(P), other: not(old), slow: isr-follower(P)}\nfaults: [" + steps + "]")));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            {kill: leader(P), for: 5s}, {wait: {leader: old}}     | first use of this name
-            {kill: leader(P), for: 5s}, {wait: {in-isr: old}}     | first use of this name
-            {kill: old, for: 5s}, {wait: {in-isr: slow}}          | first use of this name
-            {wait: 1s}, {isolate: old}                            | healed as soon as it is injected
-            {at: 1s, pause: 2, for: 1s}, {kill: old}              | healed as soon as it is injected
-            {wait: 1s}, {at: 5s, isolate: old}                    | healed as soon as it is injected
-            """)
-    void warnsOfAStepThatTestsNothing(String steps, String warning) {
-        assertThat(warningsOfSteps(steps)).singleElement().asString().contains(warning);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{kill: old, for: 5s}, {wait: {leader: old}}",
-                "{kill: other, for: 5s}, {wait: {leader: old}}",
-                "{wait: {leader: old}}, {kill: leader(P), for: 5s}, {wait: {in-isr: old}}",
-                "{when: {event: {is: election, leader: old}}, pause: 2, for: 1s}, {wait: {leader: old}}",
-                "{kill: old}, {wait: {leader: slow}}",
-                "{wait: 1s}, {isolate: old, for: 2s}",
-                "{wait: 1s}, {kill: old, until: recovered}",
-                "{wait: 1s}, {elect: {partition: P, leader: slow}}",
-                "{wait: 1s}, {rolling-restart: brokers}",
-                "{at: 9s, pause: 2, for: 1s}, {at: 1s, pause: 3, for: 1s}, {kill: old}",
-                "{at: 1s, kill: old}"
-            })
-    void acceptsStepsThatTestSomething(String steps) {
-        assertThat(warningsOfSteps(steps)).isEmpty();
-    }
-
-    @Test
-    void remoteStorageNeedsATieredTopicToBeTested() {
-        String enabled = "properties: {remote.log.storage.system.enable: true}";
-
-        assertThat(warnings(enabled)).singleElement().asString().contains("no topic is tiered");
-        assertThat(warnings(enabled + "\ntopics: [{name: t, config: {remote.storage.enable: true}}]"))
-                .isEmpty();
+        return ScenarioWarnings.of(scenario, Target.parse(scenario.target())).stream()
+                .map(Warning::text)
+                .toList();
     }
 
     @ParameterizedTest
@@ -128,40 +84,6 @@ class ScenarioWarningsTest {
         assertThat(warnings(settings == null ? "" : settings, "pause: " + first, "kill: " + second))
                 .hasSize(warnings)
                 .allMatch(warning -> warning.contains("nodes:"));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            name: txn, transactors: 1            | transactional-id: sunder-transactor-0        | 0
-            name: txn, transactors: 1            | transactional-id: sunder-transactor-1        | 1
-            name: txn                            | transactional-id: sunder-transactor-0-1      | 1
-            name: txn, commits-per-id: 2         | transactional-id: sunder-transactor-0-1      | 0
-            name: txn, epochs-left: 9            | transactional-id: sunder-transactor-0        | 1
-            name: txn, epochs-left: 9            | transactional-id: sunder-transactor-0-orders | 0
-            name: txn, offset-committers: 1      | transactional-id: sunder-committer-0         | 0
-            name: log                            | transactional-id: sunder-transactor-0        | 1
-            name: log                            | client-id: sunder-producer-1                 | 0
-            name: log                            | client-id: sunder-producer-0                 | 1
-            name: log                            | client-id: producer-1                        | 1
-            name: group                          | client-id: sunder-consumer-5                 | 1
-            name: group                          | client-id: sunder-member-5                   | 0
-            name: log, producer: {client.id: me} | client-id: me                                | 0
-            name: log, producer: {client.id: me} | client-id: sunder-producer-1                 | 1
-            """)
-    void anIdNeedsAClientThatHasIt(String workload, String id, int warnings) {
-        String fault = "hold: {links: client, api: Produce, message: request, " + id + "}";
-
-        assertThat(warnings("workload: {" + workload + "}", fault)).hasSize(warnings);
-    }
-
-    @Test
-    void aCoordinatorNeedsAnIdOfTheWorkloadAndNodesHaveTheirOwnClientIds() {
-        assertThat(warnings("workload: {name: txn}", "kill: txn-coordinator(pay)"))
-                .hasSize(1);
-        assertThat(warnings("workload: {name: txn}\nnodes: {other: not(txn-coordinator(pay))}", "kill: other"))
-                .hasSize(1);
-        assertThat(warnings("", "hold: {from: 3, to: 1, api: Fetch, message: request, client-id: broker-3-fetcher-0}"))
-                .isEmpty();
     }
 
     @Test

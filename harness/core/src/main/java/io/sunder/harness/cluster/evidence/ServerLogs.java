@@ -6,6 +6,7 @@ import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.io.files.StateFile;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.LoggedChange;
+import io.sunder.histories.history.event.MissingEvidence;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -115,8 +116,8 @@ public final class ServerLogs {
         }
     }
 
-    /** Returns a warning if the logs of some nodes have no line in the expected format, and so yield no evidence. */
-    public Optional<String> unusableLogs() {
+    /** Returns the missing evidence if the logs of some nodes have no line in the expected format, and so yield no evidence. */
+    public Optional<MissingEvidence> unusableLogs() {
         List<String> names = logs.nodes.stream()
                 .filter(node -> NodeFiles.of(logs.directory, node)
                         .logHead()
@@ -126,9 +127,9 @@ public final class ServerLogs {
                 .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("the server.log of " + String.join(", ", names) + " has no line in Sunder's format, so"
-                        + " the elections and truncations that nodes log are missing; the target's jars must include"
-                        + " Log4j 2 or reload4j, and one SLF4J binding for it");
+                : Optional.of(MissingEvidence.ofObserver("the server.log of " + String.join(", ", names)
+                        + " has no line in Sunder's format; the target's jars must include Log4j 2 or reload4j, and"
+                        + " one SLF4J binding for it"));
     }
 
     /** Returns the new complete lines. An incomplete last line is read by a later call. */

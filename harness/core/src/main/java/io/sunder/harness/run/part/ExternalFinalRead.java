@@ -68,7 +68,9 @@ public final class ExternalFinalRead {
             Optional<ExternalClients> clients = run.context().externalClients();
             if (clients.isPresent() || run.journal().header().application().isPresent()) {
                 new ExternalFinalRead(run)
-                        .record(clients.isPresent() && clients.get().required().getAsBoolean());
+                        .record(
+                                clients.isPresent() && clients.get().required().getAsBoolean(),
+                                clients.isPresent() && clients.get().expected().getAsBoolean());
             }
         }
     }
@@ -87,7 +89,7 @@ public final class ExternalFinalRead {
      *
      * @param required see {@link ExternalRead#required}
      */
-    private void record(boolean required) throws InterruptedException {
+    private void record(boolean required, boolean expected) throws InterruptedException {
         Scenario workload = run.workloadScenario();
         List<String> own = workload.withInputTopics().topics().stream()
                 .map(TopicSpec::name)
@@ -96,7 +98,7 @@ public final class ExternalFinalRead {
         String prefix = ClientChoice.program(workload).isEmpty()
                 ? workload.workload().get(Workload.PRODUCER).getOrDefault("client.id", "sunder-")
                 : "";
-        journal.recorder().record(new ExternalRead(own, prefix, required));
+        journal.recorder().record(new ExternalRead(own, prefix, required, expected));
         Map<String, Long> written = bed.trace().lowestAcknowledgedOffsets();
         Set<String> onlyOwn = new HashSet<>(own);
         onlyOwn.removeAll(bed.trace().instanceActivity().snapshot().writtenTopics());

@@ -11,6 +11,7 @@ import io.sunder.harness.run.observe.RunJournal;
 import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunWorkload;
+import io.sunder.harness.run.plan.UnknownSettings;
 import io.sunder.harness.runtime.process.OrphanGuard;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
@@ -21,14 +22,17 @@ import io.sunder.workloads.client.PollRate;
 import io.sunder.workloads.client.ProgramException;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import io.sunder.workloads.library.LibraryClients;
+import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.TxnWorkload;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -47,6 +51,7 @@ public final class RunClients implements AutoCloseable {
     private final Optional<AdapterHello> hello;
     private final KafkaClients kafka;
 
+    private final Queue<String> ignored = new ConcurrentLinkedQueue<>();
     private volatile Optional<RunJournal> journal = Optional.empty();
 
     /** Starts the client programs for the initial clients, and waits until they are ready. */
@@ -59,6 +64,7 @@ public final class RunClients implements AutoCloseable {
         if (!scenario.cluster().security().equals(Security.NONE)) {
             configured.add("security.protocol");
         }
+        configured.removeIf(scenario.limits().unchecked()::covers);
         AtomicInteger problems = new AtomicInteger();
         ProgramClients.Notes notes = new ProgramClients.Notes() {
             @Override
@@ -79,9 +85,8 @@ public final class RunClients implements AutoCloseable {
             @Override
             public void ignored(String property) {
                 if (configured.remove(property)) {
-                    String warning = "the client program ignores " + property;
-                    console.note(warning);
-                    journal.ifPresent(open -> open.note(NoteKind.WARNING, List.of(warning)));
+                    ignored.add("the client program ignores " + property);
+                    recordIgnored();
                 }
             }
         };
@@ -144,30 +149,39 @@ public final class RunClients implements AutoCloseable {
      */
     RunClients reportingTo(RunJournal open) {
         journal = Optional.of(open);
+        recordIgnored();
         return this;
     }
 
-    /** Returns a warning for each setting of the scenario that its library does not have. */
+    /** A program can report a setting before the history exists. */
+    private void recordIgnored() {
+        journal.ifPresent(open -> {
+            for (String problem = ignored.poll(); problem != null; problem = ignored.poll()) {
+                open.note(NoteKind.NOT_IN_EFFECT, List.of(problem));
+            }
+        });
+    }
+
+    /** Returns a message for each setting of the scenario that its library does not have. */
     static List<String> ignoredSettings(RunContext run) {
         if (!ClientChoice.isLibrary(run.scenario())) {
             return List.of();
         }
         ClassLoader library = library(run);
-        WorkloadSettings workload = run.scenario().workload();
         return Stream.concat(
-                        ignored(workload.get(Workload.PRODUCER), library, ProducerConfig.class, "producer"),
-                        ignored(workload.get(Workload.CONSUMER), library, ConsumerConfig.class, "consumer"))
+                        ignored(run.scenario(), Workload.PRODUCER, library, ProducerConfig.class),
+                        ignored(run.scenario(), Workload.CONSUMER, library, ConsumerConfig.class))
                 .toList();
     }
 
     private static Stream<String> ignored(
-            Map<String, String> settings, ClassLoader library, Class<?> config, String role) {
+            Scenario scenario, Setting<Map<String, String>> role, ClassLoader library, Class<?> config) {
         Set<String> known = LibraryClients.settingNames(library, config);
-        return settings.keySet().stream()
+        String owner = "the " + role.key() + " of this kafka-clients";
+        return scenario.workload().get(role).keySet().stream()
                 .filter(name -> !known.contains(name))
                 .sorted()
-                .map(name -> "the " + role + " of this kafka-clients has no setting '" + name
-                        + "'; it has no effect unless a plug-in reads it");
+                .flatMap(name -> UnknownSettings.describe(scenario, owner, name, known).stream());
     }
 
     /** Throws {@link ScenarioException} if a library is unavailable, or a program fails its handshake. */

@@ -24,6 +24,8 @@ import io.sunder.harness.run.plan.TopicContracts;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.histories.history.event.NemesisEvent;
+import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.workloads.adapter.AdapterHello;
 import io.sunder.workloads.client.GroupProtocol;
 import io.sunder.workloads.workload.Workload;
@@ -43,6 +45,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -185,14 +188,15 @@ public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTop
         entries.stream()
                 .filter(entry -> entry.value() != null)
                 .forEach(entry -> values.put(entry.name(), entry.value()));
-        List<String> warnings =
-                new ArrayList<>(new RequestComparison(run.settings(), actual, ClusterAdmin.defined(entries), values)
-                        .compare(log, bed.image()));
-        warnings.addAll(RunClients.ignoredSettings(run));
+        var comparison = new RequestComparison(run.settings(), actual, ClusterAdmin.defined(entries), values);
+        List<NemesisEvent> differences = new ArrayList<>();
+        comparison.compareRelease(log, bed.image()).ifPresent(differences::add);
+        Stream.concat(comparison.ignoredSettings().stream(), RunClients.ignoredSettings(run).stream())
+                .forEach(text -> differences.add(new NemesisEvent.Note(NoteKind.NOT_IN_EFFECT, List.of(text))));
         KafkaDefinitions defaults = target instanceof ApacheKafka
                 ? KafkaDefinitions.BROKER.with(ClusterAdmin.defaults(entries))
                 : KafkaDefinitions.BROKER;
-        return new RunningNodes(log, bed.image(), defaults, configuration, warnings);
+        return new RunningNodes(log, bed.image(), defaults, configuration, differences);
     }
 
     /** Waits until all partitions are ready. The timeout starts again whenever a new number of them is. */

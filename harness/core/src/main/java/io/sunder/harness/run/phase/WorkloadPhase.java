@@ -1,5 +1,6 @@
 package io.sunder.harness.run.phase;
 
+import io.sunder.harness.broker.Security;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.fault.ContractListener;
 import io.sunder.harness.fault.FaultContext;
@@ -152,8 +153,10 @@ public final class WorkloadPhase {
                         || active.workload().failure().isPresent()
                         || run.stop().isRequested());
         FaultScheduler nemesis = active.nemesis();
+        // Only a trace that can read the clients' requests shows their first write.
         if (run.externalClients().filter(ExternalClients::awaited).isEmpty()
-                || bed.trace().whyStopped().isPresent()) {
+                || bed.trace().whyStopped().isPresent()
+                || scenario.cluster().security().tls() != Security.Tls.NONE) {
             nemesis.start();
             listener.started(liveRun(nemesis, signals));
         } else {

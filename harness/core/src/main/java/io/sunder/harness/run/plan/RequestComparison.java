@@ -8,38 +8,32 @@ import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
-import io.sunder.histories.history.Suggestion;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.ToIntFunction;
-import java.util.regex.Pattern;
 import org.apache.commons.lang3.math.NumberUtils;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
  * Compares what a scenario requests with what runs. Another release is an error. A written setting that is unknown,
- * shadowed or not in effect gets a warning, because Kafka ignores it silently. No warning contains a secret value.
+ * shadowed or not in effect makes the verdict unknown, because Kafka ignores it silently. No message contains a secret.
  */
 public final class RequestComparison {
     private static final String MIN_ISR = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
     private static final String UNCLEAN = TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG;
-
-    /** The names that Kafka passes on to a listener or a plug-in. */
-    private static final Pattern DELEGATED =
-            Pattern.compile("(listener\\.name|config\\.providers|rsm\\.config|rlmm\\.config)\\..+");
 
     /** The properties of elections, which a broker accepts and reports although only controllers use them. */
     private static final Set<String> OF_CONTROLLERS = Set.of(
@@ -60,7 +54,7 @@ public final class RequestComparison {
     private final TopicContracts actual;
     private final Map<String, Boolean> defined;
     private final Map<String, String> values;
-    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<String> ignored = new LinkedHashSet<>();
 
     /**
      * Prepares a comparison with what the first broker reports.
@@ -78,10 +72,10 @@ public final class RequestComparison {
         this.values = values;
     }
 
-    /** Returns the warnings that need no running cluster. */
+    /** Returns a message for each setting of which it is known without a cluster that it has no effect. */
     public static List<String> beforeStart(RunSettings requested) {
         TopicContracts planned = new TopicContracts(requested.scenario(), RunHeader.EffectiveSettings.UNKNOWN);
-        return new RequestComparison(requested, planned, Map.of(), Map.of()).compareSettings();
+        return new RequestComparison(requested, planned, Map.of(), Map.of()).ignoredSettings();
     }
 
     /** Returns whether any controller enables unclean elections, if nodes differ, so that no broker can report it. */
@@ -96,23 +90,27 @@ public final class RequestComparison {
     }
 
     /**
-     * Returns all warnings. A local build always runs its own jars, so its version is not compared.
+     * Returns the missing evidence, if an image does not say which release it runs. A local build always runs its own
+     * jars, so its version is not compared.
      *
      * @param log the beginning of the first broker's log
      * @throws io.sunder.harness.error.ClusterException if that broker runs another release than the target
      */
-    public List<String> compare(String log, Optional<String> image) {
-        if (cluster.target() instanceof ApacheKafka.Release release) {
-            String node = image.map(name -> "the image " + name).orElse("broker 1");
-            ApacheKafka.loggedVersion(log)
-                    .ifPresentOrElse(
-                            version -> release.requireVersion(version, node),
-                            () -> warnings.add(node + " has logged no version, so it may not run " + release));
+    public Optional<MissingEvidence> compareRelease(String log, Optional<String> image) {
+        if (!(cluster.target() instanceof ApacheKafka.Release release)) {
+            return Optional.empty();
         }
-        return compareSettings();
+        Optional<String> logged = ApacheKafka.loggedVersion(log);
+        logged.ifPresent(version -> release.requireVersion(
+                version, image.map(name -> "the image " + name).orElse("broker 1")));
+        return image.filter(_ -> logged.isEmpty())
+                .map(name -> MissingEvidence.of(
+                        "the release", "the image " + name + " has logged no version, so it may not run " + release));
     }
 
-    private List<String> compareSettings() {
+    /** Returns a message for each written setting that has no effect, unless the scenario leaves it unchecked. */
+    public List<String> ignoredSettings() {
+        UnknownSettings.in(scenario, cluster.target()).forEach(ignored::add);
         // The properties of an existing cluster are those of its clients.
         if (cluster.target().existingCluster().isEmpty()) {
             new TreeMap<>(scenario.cluster().properties())
@@ -122,7 +120,20 @@ public final class RequestComparison {
             compareTopic(scenario.topics().get(i), actual.scenario().topics().get(i));
         }
         compareClients(scenario.workload());
-        return List.copyOf(warnings);
+        if (RemoteStore.isEnabled(scenario.cluster().properties())
+                && !mayHaveOtherTopics()
+                && scenario.topics().stream().noneMatch(topic -> topic.isTiered() || topic.existing())) {
+            notInEffect(
+                    RemoteStore.ENABLE,
+                    "true",
+                    "no topic is tiered; add 'remote.storage.enable: true' to the 'config' of one");
+        }
+        return List.copyOf(ignored);
+    }
+
+    /** Returns whether the user's clients may create topics, which have the nodes' defaults. */
+    private boolean mayHaveOtherTopics() {
+        return actual.settings().externalClients() || scenario.instances() > 0;
     }
 
     private void compareProperty(String name, String value) {
@@ -138,13 +149,14 @@ public final class RequestComparison {
                 .findFirst();
         boolean likeKafka = cluster.target().jvm().isPresent();
         if (likeKafka && !isDefined(name)) {
-            unknown(cluster.target().toString(), name, KafkaDefinitions.BROKER);
+            UnknownSettings.describe(scenario, cluster.target().toString(), name, KafkaDefinitions.BROKER.names())
+                    .ifPresent(ignored::add);
         } else if (nodes.isEmpty()) {
-            notInEffect(name, "every node overrides it");
+            notInEffect(name, value, "every node overrides it");
         } else if (preferred.isPresent()) {
-            notInEffect(name + "=" + value, preferred.get() + " takes precedence");
+            notInEffect(name, value, preferred.get() + " takes precedence");
         } else if (likeKafka && OF_CONTROLLERS.contains(name) && nodes.stream().allMatch(Node::isBroker)) {
-            notInEffect(name + "=" + value, "it is set on brokers, but only controllers use it");
+            notInEffect(name, value, "it is set on brokers, but only controllers use it");
         } else if (name.equals(TopicSpec.DEFAULT_REPLICAS)) {
             compareDefault(name, value, TopicSpec::replicationFactor);
         } else if (name.equals(TopicSpec.DEFAULT_PARTITIONS)) {
@@ -164,7 +176,7 @@ public final class RequestComparison {
         if (nodes.stream().anyMatch(node -> node.id() == 1)
                 && reported.matches("-?[\\d.]+|true|false")
                 && !same(value, reported)) {
-            notInEffect(name + "=" + value, "broker 1 reports " + reported);
+            notInEffect(name, value, "broker 1 reports " + reported);
         }
     }
 
@@ -185,14 +197,13 @@ public final class RequestComparison {
 
     private void compareDefault(String name, String value, ToIntFunction<TopicSpec> count) {
         List<TopicSpec> topics = actual.scenario().topics();
-        if (topics.stream().noneMatch(topic -> same(value, Integer.toString(count.applyAsInt(topic))))) {
-            notInEffect(
-                    name + "=" + value,
-                    "the topic " + topics.get(0).name() + " has " + count.applyAsInt(topics.get(0)));
+        if (!mayHaveOtherTopics()
+                && topics.stream().noneMatch(topic -> same(value, Integer.toString(count.applyAsInt(topic))))) {
+            notInEffect(name, value, "the topic " + topics.get(0).name() + " has " + count.applyAsInt(topics.get(0)));
         }
     }
 
-    /** Warns if no topic has the value that some nodes give as its default. */
+    /** Requires that a topic has the value that some nodes give as its default. */
     private void compareInherited(String name, String value, InheritedSetting setting, List<Node> nodes) {
         boolean forInternalTopics = !OF_USER_TOPICS.contains(setting.name())
                 && !scenario.cluster()
@@ -207,6 +218,9 @@ public final class RequestComparison {
         boolean reported = !ofOtherBrokers && name.equals(setting.properties().get(0));
         List<String> others = new ArrayList<>();
         for (TopicSpec topic : scenario.topics()) {
+            if (mayHaveOtherTopics() && topic.config().containsKey(setting.name())) {
+                continue;
+            }
             String effective = (reported ? actual.initialConfiguration(topic) : topic.config()).get(setting.name());
             if (effective == null || same(value, effective)) {
                 return;
@@ -214,69 +228,49 @@ public final class RequestComparison {
             others.add("the topic " + topic.name() + " has " + setting.name() + "=" + effective
                     + (fromController && !topic.config().containsKey(name) ? ", the value of the controller" : ""));
         }
-        notInEffect(name + "=" + value, others.get(0));
+        others.stream().findFirst().ifPresent(reason -> notInEffect(name, value, reason));
     }
 
     private void compareTopic(TopicSpec written, TopicSpec created) {
-        String owner = " of the topic " + written.name();
-        String replicas = "it has replication factor " + created.replicationFactor();
+        String replicas = "the topic " + written.name() + " has replication factor " + created.replicationFactor();
         if (written.replicationFactor() != created.replicationFactor()) {
-            notInEffect("replication factor " + written.replicationFactor() + owner, replicas);
+            notInEffect("replication-factor", Integer.toString(written.replicationFactor()), replicas);
         }
         Map<String, String> effective = SecretSettings.masked(actual.initialConfiguration(written));
-        if (NumberUtils.toInt(effective.getOrDefault(MIN_ISR, "")) > created.replicationFactor()) {
-            notInEffect(MIN_ISR + "=" + effective.get(MIN_ISR) + owner, replicas);
+        boolean writtenMinIsr = written.config().containsKey(MIN_ISR)
+                || scenario.topics().size() == 1 && cluster.properties().containsKey(MIN_ISR);
+        if (writtenMinIsr && NumberUtils.toInt(effective.getOrDefault(MIN_ISR, "")) > created.replicationFactor()) {
+            notInEffect(MIN_ISR, effective.getOrDefault(MIN_ISR, ""), replicas);
         }
-        // Other releases of Kafka have other topic settings, and reject unknown ones themselves.
-        boolean namesKnown = cluster.target().jvm().isPresent()
-                && cluster.target().expectedVersion().stream().allMatch(ApacheKafka.DEFAULT_VERSION::equals);
         SecretSettings.masked(new TreeMap<>(written.config())).forEach((name, value) -> {
-            if (namesKnown && !KafkaDefinitions.TOPIC.names().contains(name)) {
-                unknown("a topic", name, KafkaDefinitions.TOPIC);
-            } else if (!same(value, effective.getOrDefault(name, value))) {
-                notInEffect(name + "=" + value + owner, "the cluster reports " + effective.get(name));
+            if (!same(value, effective.getOrDefault(name, value))) {
+                notInEffect(
+                        name, value, "the cluster reports " + effective.get(name) + " for the topic " + written.name());
             }
         });
     }
 
-    /**
-     * Compares the client settings with those in effect. Names are checked only for the built-in client, because other
-     * clients have their own, and a client program reports those that it ignores.
-     */
+    /** Compares the client settings with those that the workload uses. */
     private void compareClients(WorkloadSettings workload) {
-        boolean builtIn = ClientChoice.isBuiltIn(scenario);
         new TreeMap<>(workload.get(Workload.PRODUCER)).forEach((name, value) -> {
             String used =
                     workload.transactorProperties().getOrDefault(name, value).toString();
-            if (builtIn && !KafkaDefinitions.PRODUCER.names().contains(name)) {
-                unknown("the producer", name, KafkaDefinitions.PRODUCER);
-            } else if (!same(value, used) && !(name.equals("acks") && same(value, "-1"))) {
-                notInEffect(name + "=" + value, "transactions require " + name + "=" + used);
+            if (!same(value, used) && !(name.equals("acks") && same(value, "-1"))) {
+                notInEffect(name, value, "transactions require " + name + "=" + used);
             }
         });
-        for (String name : new TreeSet<>(workload.get(Workload.CONSUMER).keySet())) {
-            if (builtIn && !KafkaDefinitions.CONSUMER.names().contains(name)) {
-                unknown("the consumer", name, KafkaDefinitions.CONSUMER);
-            } else if (!workload.consumerProperties().containsKey(name)) {
-                notInEffect(name, "it applies to none of the workload's consumers");
+        new TreeMap<>(workload.get(Workload.CONSUMER)).forEach((name, value) -> {
+            if (!workload.consumerProperties().containsKey(name)) {
+                notInEffect(name, value, "it applies to none of the workload's consumers");
             }
-        }
+        });
     }
 
-    /** Suggests the setting that a variable of a container image stands for, such as {@code KAFKA_NUM_PARTITIONS}. */
-    private void unknown(String owner, String name, KafkaDefinitions known) {
-        String dotted = name.toLowerCase(Locale.ROOT)
-                .replaceAll("[_-]", ".")
-                .replaceFirst("^(spring\\.)?kafka\\.((cfg|producer|consumer)\\.)?", "");
-        if (!DELEGATED.matcher(name).matches()) {
-            warnings.add(owner + " has no setting '" + name + "'; "
-                    + (known.names().contains(name) ? "" : Suggestion.of(dotted, known.names()))
-                    + "it has no effect unless a plug-in reads it");
+    private void notInEffect(String name, String value, String reason) {
+        if (!scenario.limits().unchecked().covers(name)) {
+            ignored.add(
+                    name + "=" + SecretSettings.masked(Map.of(name, value)).get(name) + " is not in effect: " + reason);
         }
-    }
-
-    private void notInEffect(String setting, String reason) {
-        warnings.add(setting + " is not in effect: " + reason);
     }
 
     /** Kafka reports numbers, switches and lists in its own notation. */

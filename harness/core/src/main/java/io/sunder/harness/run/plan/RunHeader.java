@@ -73,7 +73,8 @@ public final class RunHeader {
                         .with(progressLimits(scenario))
                         .requesting(
                                 load(scenario.workload()),
-                                scenario.workload().kind().witness())
+                                scenario.workload().kind().witness(),
+                                RequestedCleanup.topics(scenario))
                         .withEnd(),
                 Optional.empty(),
                 Optional.of(provenance));
@@ -105,11 +106,12 @@ public final class RunHeader {
                                 Map.Entry::getKey, limit -> limit.getValue().toMillis())));
     }
 
-    /** The rate also counts commits of offsets, and an application's input may end or go elsewhere. */
+    /** Input that is not written to a topic has no sends. Each offset committer takes up to two permits a second. */
     private static Optional<HistoryHeader.Load> load(WorkloadSettings workload) {
-        boolean onlySends = workload.application().isEmpty() && workload.get(TxnWorkload.OFFSET_COMMITTERS) == 0;
-        return Optional.of(workload.get(Workload.RATE))
-                .filter(rate -> rate > 0 && onlySends)
+        boolean sends = workload.application().stream()
+                .noneMatch(application -> application.reads().isEmpty());
+        return Optional.of(workload.get(Workload.RATE) - 2 * workload.get(TxnWorkload.OFFSET_COMMITTERS))
+                .filter(rate -> rate > 0 && sends)
                 .map(rate -> new HistoryHeader.Load(rate, workload.isOpenLoop(), workload.hasWrittenRate()));
     }
 

@@ -8,6 +8,8 @@ import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Provenance.Software;
+import io.sunder.histories.history.event.NemesisEvent;
+import io.sunder.histories.verdict.Warning;
 import io.sunder.workloads.adapter.AdapterHello;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
@@ -39,14 +41,14 @@ public final class RunProvenance {
      * @param image the brokers' container image
      * @param defaults the definitions of their settings
      * @param configuration the configuration that a broker reports
-     * @param warnings the result of the {@link RequestComparison}
+     * @param differences the notes on how the run differs from its scenario; see {@link RequestComparison}
      */
     public record RunningNodes(
             String log,
             Optional<String> image,
             KafkaDefinitions defaults,
             Map<String, String> configuration,
-            List<String> warnings) {
+            List<NemesisEvent> differences) {
         /** The nodes of a cluster that has not started. */
         public static final RunningNodes UNKNOWN =
                 new RunningNodes("", Optional.empty(), KafkaDefinitions.BROKER, Map.of(), List.of());
@@ -83,21 +85,21 @@ public final class RunProvenance {
                 scenario.requirements().words(),
                 ChangedSettings.of(settings, nodes.defaults(), nodes.configuration()),
                 !settings.runtime().hasRealNodes(),
-                Stream.concat(nodes.warnings().stream(), untestedClients(settings).stream())
-                        .toList());
+                untestedClients(settings).map(Warning::text).stream().toList());
     }
 
     /**
-     * Returns a note if the workload did not use the clients of the Kafka build under test. A build with mutants gets
+     * Returns a warning if the workload did not use the clients of the Kafka build under test. A build with mutants gets
      * none, because the scenario of a mutant selects the client that it needs.
      */
-    private static Optional<String> untestedClients(RunSettings settings) {
+    private static Optional<Warning> untestedClients(RunSettings settings) {
         Target target = settings.cluster().target();
         boolean builtIn = settings.scenario().workload().get(Workload.CLIENT).equals(Workload.CLIENT.defaultValue());
         return builtIn && target instanceof ApacheKafka kafka && !kafka.isDescribed() && !kafka.mayPlantDefects()
                 ? Optional.of(
-                        "the producer and the consumer of this build were not tested; the workload used kafka-clients "
-                                + ApacheKafka.DEFAULT_VERSION + ", and not the client " + ClientChoice.OF_TARGET)
+                        Warning.Advice.NOT_REQUESTED.of("the workload used kafka-clients " + ApacheKafka.DEFAULT_VERSION
+                                + "; to test the producer and the consumer of this build too, use the client "
+                                + ClientChoice.OF_TARGET))
                 : Optional.empty();
     }
 

@@ -14,6 +14,7 @@ import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.KafkaValues;
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.fault.Fault;
@@ -31,6 +32,8 @@ import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.Limits;
+import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.scenario.UncheckedSettings;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.workloads.time.Clock;
@@ -43,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -129,7 +133,8 @@ final class EpisodeGenerator implements Episodes {
                         Optional.empty(),
                         Map.of(),
                         Limits.UNLIMITED_TRACE,
-                        properties.contains(EpisodeProperty.SHORT_METADATA_LOG))
+                        properties.contains(EpisodeProperty.SHORT_METADATA_LOG),
+                        UncheckedSettings.NONE)
                 .endingAfterLastHeal(LOAD_AFTER_LAST_HEAL);
     }
 
@@ -350,7 +355,26 @@ final class EpisodeGenerator implements Episodes {
                 Schedule.of(faults),
                 Optional.empty(),
                 ExpectedVerdict.VALID);
-        return Adaptation.of(scenario, change -> {});
+        return Adaptation.of(scenario.withUnchecked(drawnSettings(scenario)), change -> {});
+    }
+
+    /** The user has not asked for the settings that the hunt draws, so a target or an episode may leave them unused. */
+    private List<String> drawnSettings(Scenario episode) {
+        if (settings.properties().isEmpty()) {
+            return UncheckedSettings.ALL.patterns();
+        }
+        Set<String> written =
+                settings.properties().keySet().stream().map(ClusterSpec::name).collect(Collectors.toSet());
+        return Stream.concat(
+                        episode.topics().stream().map(TopicSpec::config),
+                        Stream.of(
+                                episode.cluster().properties(),
+                                episode.workload().get(Workload.PRODUCER),
+                                episode.workload().get(Workload.CONSUMER)))
+                .flatMap(values -> values.keySet().stream())
+                .map(ClusterSpec::name)
+                .filter(name -> !written.contains(name))
+                .toList();
     }
 
     private List<FaultSpec> schedule(EpisodePlan plan) {

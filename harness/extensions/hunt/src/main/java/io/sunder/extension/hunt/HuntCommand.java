@@ -171,7 +171,7 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
             return ScenarioFile.parse(Hunt.NAME, HuntSettings.BLANK_SCENARIO, target.overrides());
         }
         Scenario read = trust.parse(scenario.get(), ScenarioLibrary.resolve(scenario.get()), target.overrides());
-        RunOptions.printWarnings(read);
+        RunOptions.review(read, false);
         return read;
     }
 

@@ -25,6 +25,7 @@ import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.scenario.UncheckedSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -283,8 +284,15 @@ class EpisodeGeneratorTest {
         Set<String> warnings = new TreeSet<>();
         for (int i = 1; i <= 500; i++) {
             Scenario scenario = generator.scenario(generator.draw(draws), i);
-            warnings.addAll(RequestComparison.beforeStart(
-                    ScheduleFile.replaySettings(Map.of(), scenario, "name: s", Path.of(""))));
+            assertThat(scenario.limits().unchecked().covers("min.insync.replicas"))
+                    .isFalse();
+            assertThat(scenario.limits().unchecked().covers("replica.lag.time.max.ms"))
+                    .isTrue();
+            warnings.addAll(RequestComparison.beforeStart(ScheduleFile.replaySettings(
+                    Map.of(),
+                    scenario.withLimits(scenario.limits().withUnchecked(UncheckedSettings.NONE)),
+                    "name: s",
+                    Path.of(""))));
         }
 
         assertThat(warnings).isEmpty();

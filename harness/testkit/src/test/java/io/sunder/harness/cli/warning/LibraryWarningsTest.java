@@ -3,15 +3,18 @@ package io.sunder.harness.cli.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.run.plan.VacuousParts;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.histories.verdict.Warning;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the warnings on the whole library. */
 class LibraryWarningsTest {
-    private static List<String> warnings(Scenario scenario) {
+    private static List<Warning> warnings(Scenario scenario) {
+        VacuousParts.refuse(scenario, Target.parse(scenario.target()), false);
         return ScenarioWarnings.of(scenario, Target.parse(scenario.target()));
     }
 

@@ -1,4 +1,4 @@
-package io.sunder.harness.cli.warning;
+package io.sunder.harness.run.plan;
 
 import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.Selector;
@@ -11,11 +11,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the steps that test nothing: a wait that holds by definition, and a fault that is healed at once. */
-final class TrivialSteps {
+public final class TrivialSteps {
     private TrivialSteps() {}
 
-    /** Returns a warning for each such step. */
-    static Stream<String> in(Schedule schedule) {
+    /** Returns a message for each such step. */
+    public static Stream<String> in(Schedule schedule) {
         List<ScheduleEntry> entries = schedule.entries();
         Stream<String> waits = IntStream.range(0, entries.size())
                 .filter(index -> holdsByDefinition(entries, index))

@@ -1,4 +1,4 @@
-package io.sunder.harness.cli.warning;
+package io.sunder.harness.run.plan;
 
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.Selector;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class UnknownIds {
     private UnknownIds() {}
 
-    /** Returns a warning for each. An application has ids of its own, and so do the nodes on their links. */
+    /** Returns a message for each. An application or a client program has ids of its own, and so do the nodes. */
     static Stream<String> in(Fault fault, Scenario scenario) {
         if (scenario.workload().application().isPresent()) {
             return Stream.empty();
@@ -25,6 +25,7 @@ final class UnknownIds {
                 frames(fault).map(effect -> effect.filter().transactionalId()),
                 fault.selectors().stream().flatMap(UnknownIds::coordinatedId));
         Stream<String> clients = frames(fault)
+                .filter(_ -> ClientChoice.program(scenario).isEmpty())
                 .filter(effect -> fault.onClientLinks().equals(Optional.of(fault)))
                 .map(effect -> effect.filter().clientId());
         return Stream.concat(
