@@ -81,13 +81,20 @@ public final class UpListener implements RunListener, AutoCloseable {
 
     /** Returns the scenario to run. It requires only one acknowledged record, since the user decides the duration. */
     public Scenario scenario() {
+        if (userScenario.topics().stream().anyMatch(TopicSpec::unique) && !userScenario.startsNodes()) {
+            throw new ScenarioException(
+                    userScenario.name(),
+                    "its topics would get names that are unique to the run, which your programs cannot know;"
+                            + " on an existing cluster, 'sunder up' needs a file that lists their 'topics'");
+        }
         Stream<TopicSpec> copies = userScenario.topics().stream()
                 .map(topic -> new TopicSpec(
-                        copyName(topic.name()),
-                        topic.partitions(),
-                        topic.replicationFactor(),
-                        topic.replicas(),
-                        topic.config()));
+                                copyName(topic.name()),
+                                topic.partitions(),
+                                topic.replicationFactor(),
+                                topic.replicas(),
+                                topic.config())
+                        .withUnique(!userScenario.startsNodes()));
         return userScenario
                 .withTopics(
                         Stream.concat(userScenario.topics().stream(), copies).toList())
