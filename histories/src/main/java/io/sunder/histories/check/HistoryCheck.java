@@ -161,9 +161,11 @@ public final class HistoryCheck {
         if (table.unknown().stream().noneMatch(reason -> reason.kind() == UnknownReason.Kind.RATE_NOT_OFFERED)) {
             OfferedLoad.warning(history, impacts).ifPresent(warnings::add);
         }
+        boolean faultless = history.header().flatMap(HistoryHeader::provenance).isPresent()
+                && history.faults().all().isEmpty();
         return new Verdict(
                 table.outcome(),
-                table.guarantees().with(result.settings()),
+                table.guarantees().with(result.settings()).withCaveats(faultless),
                 name,
                 history.summary().events(),
                 history.tally().counts(),

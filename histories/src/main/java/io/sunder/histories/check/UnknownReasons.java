@@ -261,8 +261,8 @@ final class UnknownReasons {
                         first.offset().isPresent() ? " offset " + first.offset().getAsLong() : "";
                 addUnread(
                         Kind.UNREAD_RECORDS,
-                        found.count() + " acknowledged record(s) were never consumed, starting with "
-                                + first.partition() + where + "; the read may be incomplete",
+                        found.count() + " record(s) were never consumed, starting with " + first.partition() + where
+                                + "; the read may be incomplete",
                         found.byPartition().keySet());
             }
         }

@@ -187,6 +187,12 @@ public record Scenario(
             return new ClusterSettings(brokers, controllers, properties, images, features, defaults, chosen, jvm);
         }
 
+        ClusterSettings withoutSecrets() {
+            Map<String, String> masked = SecretSettings.masked(properties);
+            return new ClusterSettings(
+                    brokers, controllers, masked, images, features, defaults, security, jvm.withoutSecrets());
+        }
+
         /** Returns a copy with other node properties. */
         public ClusterSettings withProperties(Map<String, String> newProperties) {
             return new ClusterSettings(brokers, controllers, newProperties, images, features, defaults, security, jvm);
@@ -412,7 +418,7 @@ public record Scenario(
                         (setting, command) -> SecretSettings.maskedText(command), SecretSettings::masked))
                 .map(workload::withApplication)
                 .orElse(workload);
-        return withCluster(cluster.withProperties(SecretSettings.masked(cluster.properties())))
+        return withCluster(cluster.withoutSecrets())
                 .withWorkload(masked.with(Workload.PRODUCER, SecretSettings.masked(workload.get(Workload.PRODUCER)))
                         .with(Workload.CONSUMER, SecretSettings.masked(workload.get(Workload.CONSUMER)))
                         .with(Workload.CLIENT, SecretSettings.maskedText(workload.get(Workload.CLIENT))))
@@ -429,6 +435,9 @@ public record Scenario(
                 .forEach(name -> missing.add(name + " (in its workload's 'producer')"));
         SecretSettings.missing(workload.get(Workload.CONSUMER))
                 .forEach(name -> missing.add(name + " (in its workload's 'consumer')"));
+        if (cluster.jvm().options().stream().anyMatch(SecretSettings::isMasked)) {
+            missing.add("a part of the 'options' of its 'jvm'");
+        }
         if (SecretSettings.isMasked(workload.get(Workload.CLIENT))) {
             missing.add("a part of its workload's 'client'");
         }
