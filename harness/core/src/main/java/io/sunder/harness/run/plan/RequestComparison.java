@@ -155,7 +155,10 @@ public final class RequestComparison {
             notInEffect(name, value, "every node overrides it");
         } else if (preferred.isPresent()) {
             notInEffect(name, value, preferred.get() + " takes precedence");
-        } else if (likeKafka && OF_CONTROLLERS.contains(name) && nodes.stream().allMatch(Node::isBroker)) {
+        } else if (likeKafka
+                && OF_CONTROLLERS.contains(name)
+                && nodes.stream().allMatch(Node::isBroker)
+                && !controllersHave(name, value)) {
             notInEffect(name, value, "it is set on brokers, but only controllers use it");
         } else if (name.equals(TopicSpec.DEFAULT_REPLICAS)) {
             compareDefault(name, value, TopicSpec::replicationFactor);
@@ -167,6 +170,13 @@ public final class RequestComparison {
                             setting -> compareInherited(name, value, setting, nodes),
                             () -> compareReported(name, value, nodes));
         }
+    }
+
+    private boolean controllersHave(String name, String value) {
+        String byDefault = KafkaDefinitions.BROKER.defaultOf(name).orElse("");
+        return cluster.nodes().stream()
+                .filter(node -> !node.isBroker())
+                .allMatch(node -> same(value, cluster.propertiesOf(node).getOrDefault(name, byDefault)));
     }
 
     /** Compares only numbers and switches, because Sunder adapts paths and addresses to each node. */

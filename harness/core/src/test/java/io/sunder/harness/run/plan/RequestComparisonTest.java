@@ -106,6 +106,7 @@ class RequestComparisonTest {
                 "properties: {log.retention.ms: 1}; topics: [{name: t, config: {retention.ms: 5}}, {name: u}]",
                 "workload: {name: txn, producer: {acks: -1}}",
                 "brokers: 1",
+                "properties: {unclean.leader.election.enable@1: false}",
                 "properties: {my.plugin.url@2: x}; workload: {producer: {my.id: 1}}; unchecked-settings: [my.plugin.url, my.*]"
             })
     void aSettingWithAnEffectGetsNone(String yaml) {
