@@ -5,8 +5,10 @@ import static io.sunder.histories.verdict.GuaranteeText.counted;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.histories.verdict.Guarantees;
+import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -46,11 +48,17 @@ public record Decision(Result result, String label, String sentence, boolean dam
      */
     public static Decision of(List<? extends Item> items) {
         Decision decision = decide(items);
-        boolean waived = runs(items).anyMatch(run -> !run.guarantees().waived().isEmpty());
-        return waived && !decision.sentence.contains(Guarantees.WAIVED)
-                ? new Decision(
-                        decision.result, decision.label, decision.sentence + "; " + Guarantees.WAIVED, decision.damaged)
-                : decision;
+        List<Guarantees> tested = runs(items).map(RunItem::guarantees).toList();
+        List<String> clauses = new ArrayList<>();
+        if (tested.stream().anyMatch(run -> !run.waived().isEmpty())) {
+            clauses.add(Guarantees.WAIVED);
+        }
+        if (decision.result == Result.PASSED) {
+            clauses.addAll(Guarantees.caveats(tested));
+        }
+        clauses.removeIf(decision.sentence::contains);
+        clauses.addFirst(decision.sentence);
+        return new Decision(decision.result, decision.label, String.join("; ", clauses), decision.damaged);
     }
 
     private static Decision decide(List<? extends Item> items) {
@@ -75,9 +83,13 @@ public record Decision(Result result, String label, String sentence, boolean dam
         return passed(items, runs, damaged);
     }
 
-    /** Returns the first item with the worst result. A regression comes before other failures. */
+    /** Returns the first item with the worst result. A regression comes before other failures, and a pending loss after them. */
     static Item worst(List<? extends Item> items) {
-        return Collections.max(items, Comparator.comparing(Item::result).thenComparing(Decision::isRegression));
+        return Collections.max(
+                items,
+                Comparator.comparing(Item::result)
+                        .thenComparing(Decision::isRegression)
+                        .thenComparing(item -> !(item instanceof RunItem run && run.awaitsReference())));
     }
 
     private static boolean isRegression(Item item) {
@@ -100,11 +112,8 @@ public record Decision(Result result, String label, String sentence, boolean dam
     }
 
     private static Acceptance acceptance(RunItem run) {
-        // A forbidden loss can be part of another anomaly, such as a torn transaction.
-        boolean hasLossFinding = run.findings().stream().anyMatch(RunItem.Finding::isLoss);
-        boolean isPartOfAnother = run.guarantees().records().forbidden() > 0 && !hasLossFinding;
         List<Standing> standings = run.findings().stream()
-                .filter(finding -> run.lost() == 0 || finding.isLoss() || isPartOfAnother)
+                .filter(finding -> run.lost() == 0 || finding.isLoss() || run.hasLossWithinAnother())
                 .map(RunItem.Finding::standing)
                 .toList();
         if (standings.stream().anyMatch(Standing::isKnown)) {
@@ -131,7 +140,10 @@ public record Decision(Result result, String label, String sentence, boolean dam
                     losing.stream().map(Decision::acceptance).collect(Collectors.toCollection(TreeSet::new));
             String why =
                     reasons.stream().map(reason -> YamlValue.keyword(reason)).collect(Collectors.joining(" or "));
-            String lost = counted(losing.stream().mapToLong(RunItem::lost).sum(), "acknowledged record");
+            RecordCounts counts = losing.stream()
+                    .map(run -> run.guarantees().records())
+                    .reduce(RecordCounts.NONE, RecordCounts::plus);
+            String lost = counts.describe(counts.lost());
             return new Decision(
                     Result.PASSED,
                     reasons.first().name(),

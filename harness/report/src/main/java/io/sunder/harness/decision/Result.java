@@ -13,7 +13,7 @@ public enum Result {
     UNKNOWN,
     /** The harness itself failed. This says nothing about the system under test. */
     ERROR,
-    /** There is a new finding, or an expected one is absent. */
+    /** There is a new finding or a pending loss, or an expected finding is absent. */
     FAILED;
 
     /** Returns the name in files and messages, such as {@code passed}. */

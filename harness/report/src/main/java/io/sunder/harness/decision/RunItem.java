@@ -1,14 +1,14 @@
 package io.sunder.harness.decision;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
-
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A run that has a verdict.
@@ -26,6 +26,16 @@ public record RunItem(
         List<String> gaps,
         Guarantees guarantees)
         implements Item {
+
+    /** The anomalies that fail a job while they are pending. */
+    private static final Set<AnomalyKind> LOSSES = Set.of(
+            AnomalyKind.LOST_WRITE,
+            AnomalyKind.VANISHED_READ,
+            AnomalyKind.COMMITTED_TRUNCATION,
+            AnomalyKind.LOST_PROCESSING,
+            AnomalyKind.LOST_RESULT,
+            AnomalyKind.NONMONOTONIC_POLL,
+            AnomalyKind.INT_NONMONOTONIC_POLL);
 
     /**
      * Some violations of the run, and how they count.
@@ -74,7 +84,7 @@ public record RunItem(
 
     @Override
     public Result result() {
-        if (hasNewFinding() || lacksExpectedVerdict()) {
+        if (hasNewFinding() || lacksExpectedVerdict() || hasPendingLoss()) {
             return Result.FAILED;
         }
         // An accepted finding does not hide what else went wrong, such as a failed heal.
@@ -82,6 +92,23 @@ public record RunItem(
             return Result.UNKNOWN;
         }
         return has(Standing.PENDING) ? Result.PENDING : Result.PASSED;
+    }
+
+    /** Returns whether a finding is pending, and no other one fails the run whatever the reference shows. */
+    public boolean awaitsReference() {
+        return has(Standing.PENDING) && !hasNewFinding() && !lacksExpectedVerdict();
+    }
+
+    /** Returns whether a loss, or a read that goes back, is pending. It is proven, and only the blame is open. */
+    public boolean hasPendingLoss() {
+        return findings.stream()
+                .filter(finding -> finding.standing == Standing.PENDING)
+                .anyMatch(finding -> LOSSES.contains(finding.group.signature().anomaly()) || hasLossWithinAnother());
+    }
+
+    /** Returns whether a forbidden loss is part of another anomaly, such as a torn transaction. */
+    boolean hasLossWithinAnother() {
+        return guarantees.records().forbidden() > 0 && findings.stream().noneMatch(Finding::isLoss);
     }
 
     private boolean hasNewFinding() {
@@ -120,6 +147,9 @@ public record RunItem(
                     .map(cause -> run + " shows a regression: " + cause)
                     .orElse(run + " " + describe(Standing.NEW));
         }
+        if (awaitsReference() && result == Result.FAILED) {
+            return run + " " + describe(Standing.PENDING) + ", and the reference has not been shown to do so too";
+        }
         return switch (result) {
             case FAILED ->
                 run + (outcome == Outcome.VALID ? " is valid" : " has only other violations")
@@ -140,7 +170,7 @@ public record RunItem(
                 .filter(finding -> finding.standing == standing)
                 .toList();
         if (lost() > 0 && (findings.isEmpty() || selected.stream().anyMatch(Finding::isLoss))) {
-            return "lost " + counted(lost(), "acknowledged record");
+            return "lost " + guarantees.records().describe(lost());
         }
         return selected.isEmpty()
                 ? "is invalid"

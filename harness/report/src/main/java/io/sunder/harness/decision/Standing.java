@@ -8,7 +8,7 @@ import java.util.Optional;
 public enum Standing {
     /** Nothing accepts it, so it fails the job. */
     NEW,
-    /** The reference may have it too, so the job neither passes nor fails. */
+    /** The reference may have it too, so the job does not pass. It fails only if the finding is a loss. */
     PENDING,
     /** It is known only because the reference's release has the bug that was recognized. The first line counts it. */
     PRESUMED,

@@ -69,6 +69,21 @@ class DecisionTest {
                 guarantees);
     }
 
+    @Test
+    void theFirstLineOfAPassSaysThatItsRunsHadNoFault() {
+        RunItem valid = run("valid", "", 0);
+        RunItem faultless = new RunItem(
+                valid.name(),
+                valid.outcome(),
+                valid.expected(),
+                List.of(),
+                List.of(),
+                valid.guarantees().withCaveats(true));
+
+        assertThat(Decision.of(List.of(faultless, faultless)).sentence()).endsWith("no fault was injected");
+        assertThat(Decision.of(List.of(valid, valid)).sentence()).doesNotContain("fault");
+    }
+
     private static ExpectedVerdict expected(String text) {
         return AnomalySelector.named(text)
                 .map(selector -> new ExpectedVerdict("invalid", Set.of(selector)))
@@ -136,7 +151,10 @@ class DecisionTest {
             invalid | valid      | torn-txn=KNOWN                        | false | 9 | PASSED  | KNOWN
             invalid | valid      | lost-write=KNOWN duplicate=NEW        | false | 9 | FAILED  | FAILED
             invalid | valid      | lost-write=PRESUMED duplicate=PENDING | false | 9 | PENDING | PENDING
-            invalid | valid      | lost-write=PENDING                    | true  | 9 | UNKNOWN | UNKNOWN
+            invalid | valid      | lost-write=PENDING                    | true  | 9 | FAILED  | FAILED
+            invalid | valid      | lost-write=PENDING                    | false | 9 | FAILED  | FAILED
+            invalid | valid      | nonmonotonic-poll=PENDING             | false | 0 | FAILED  | FAILED
+            invalid | valid      | duplicate=PENDING                     | true  | 0 | UNKNOWN | UNKNOWN
             invalid | unknown    | lost-write=KNOWN                      | false | 9 | UNKNOWN | UNKNOWN
             invalid | invalid    | lost-write=EXPECTED                   | false | 9 | PASSED  | EXPECTED
             invalid | invalid    | lost-write=EXPECTED                   | true  | 9 | UNKNOWN | UNKNOWN

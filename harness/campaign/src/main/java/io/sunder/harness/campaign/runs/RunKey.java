@@ -1,5 +1,7 @@
 package io.sunder.harness.campaign.runs;
 
+import org.apache.commons.lang3.StringUtils;
+
 /**
  * Identifies a run in a {@link ResultFile}.
  *
@@ -16,14 +18,32 @@ public record RunKey(String scenario, long seed) {
     /** The suffix for the scenario name of a result that a campaign's comparison adds, if its key is already in use. */
     private static final String EARLIER = "-earlier";
 
+    /** Separates the scenario from a number in the key of a run of shrinking or confirming. No name has a space. */
+    private static final String TRIAGE = " in triage ";
+
+    /** Returns the key for the n-th run of shrinking or confirming that has shown another violation than this run. */
+    public RunKey inTriage(long n) {
+        return new RunKey(testedScenario() + TRIAGE + n, seed);
+    }
+
+    /** Returns whether this is a key of {@link #inTriage}. */
+    public boolean isInTriage() {
+        return scenario.contains(TRIAGE);
+    }
+
+    /** Returns the name that the run's scenario has in its history, and in a baseline. */
+    public String testedScenario() {
+        return scenario.equals(HUNT_RERUN) ? HUNT : StringUtils.substringBefore(scenario, TRIAGE);
+    }
+
     /** Returns another key for a result that a campaign's comparison has added. */
     public RunKey asEarlier() {
         return new RunKey(scenario + EARLIER, seed);
     }
 
-    /** Returns the name of the scenario to which a result belongs, given that a comparison has added it. */
+    /** Returns the name of the scenario to which a result belongs, given that triage has added it. */
     public String comparedScenario() {
-        return scenario.equals(HUNT_RERUN) ? HUNT : scenario.replaceFirst("(?:" + EARLIER + ")+$", "");
+        return testedScenario().replaceFirst("(?:" + EARLIER + ")+$", "");
     }
 
     @Override

@@ -239,9 +239,19 @@ public record RunSummary(
         return item().result();
     }
 
-    /** Returns whether nothing but an unfinished comparison with a reference keeps the run from passing. */
+    /** Returns whether the run has failed, whatever a comparison with a reference may still show. */
+    public boolean hasCertainlyFailed() {
+        return result() == Result.FAILED && !isPending();
+    }
+
+    /** See {@link RunItem#awaitsReference}. */
     public boolean isPending() {
-        return result() == Result.PENDING;
+        return item() instanceof RunItem run && run.awaitsReference();
+    }
+
+    /** See {@link RunItem#hasPendingLoss}. */
+    public boolean hasPendingLoss() {
+        return item() instanceof RunItem run && run.hasPendingLoss();
     }
 
     /** Returns how one of this run's groups of violations counts. */
@@ -255,7 +265,8 @@ public record RunSummary(
 
     /** Returns this result with the tickets of a baseline, in place of any that it had. */
     public RunSummary against(Baseline baseline) {
-        return withFindings(findings.withGroups(baseline.classify(findings.groups(), key.scenario(), provenance)));
+        return withFindings(
+                findings.withGroups(baseline.classify(findings.groups(), key.testedScenario(), provenance)));
     }
 
     /** Returns whether there are violations, and each of them matches the baseline or is pre-existing. */

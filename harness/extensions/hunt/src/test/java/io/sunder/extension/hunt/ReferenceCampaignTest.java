@@ -433,7 +433,7 @@ class ReferenceCampaignTest {
 
     @Test
     void aPendingFindingOutlastsAPassOfItsSeedAndAJobForAnotherBuild() throws Exception {
-        expect(run(every(1_000, always(LOST_WRITE)), VALID), Result.PENDING);
+        expectPendingLoss(run(every(1_000, always(LOST_WRITE)), VALID));
 
         List<String> own = scenarios;
         scenarios = List.of("name: a\ntarget: kafka:4.2.0");
@@ -442,7 +442,7 @@ class ReferenceCampaignTest {
 
         scenarios = own;
         folder = "next";
-        expect(run(VALID, VALID), Result.PENDING, "lost-write");
+        expectPendingLoss(run(VALID, VALID), "lost-write");
     }
 
     @Test
@@ -464,7 +464,7 @@ class ReferenceCampaignTest {
         budget = RUN_TIME;
         seeds = "2..3";
         shard = new WorkShard(1, 2);
-        expect(run(always(LOST_WRITE), VALID), Result.PENDING);
+        expectPendingLoss(run(always(LOST_WRITE), VALID));
 
         seeds = "1..2";
         folder = "first";
@@ -477,13 +477,13 @@ class ReferenceCampaignTest {
         CampaignReport merged = merge.into(directory.resolve("merged"), Optional.empty(), Baseline.NONE, hunt -> {
             throw new AssertionError("a campaign is not a hunt");
         });
-        expect(merged, Result.PENDING);
+        expectPendingLoss(merged);
     }
 
     @Test
     void aResumedCampaignComparesItsPendingFindingsWithoutTheCache() throws Exception {
         budget = RUN_TIME.multipliedBy(2);
-        expect(run(always(LOST_WRITE), VALID), Result.PENDING);
+        expectPendingLoss(run(always(LOST_WRITE), VALID));
 
         cache = "empty";
         budget = TimeBudget.UNLIMITED;
@@ -498,7 +498,7 @@ class ReferenceCampaignTest {
 
     @Test
     void aRareRegressionShowsInTheRunsOfSeveralScenarios() throws Exception {
-        expect(run(every(7, always(LOST_WRITE)), VALID), Result.PENDING, "1 of 10 on your build");
+        expectPendingLoss(run(every(7, always(LOST_WRITE)), VALID), "1 of 10 on your build");
         folder = "other";
         scenarios =
                 Stream.of("b", "c", "d", "e", "f").map(name -> "name: " + name).toList();
@@ -512,15 +512,77 @@ class ReferenceCampaignTest {
                 run -> (run.name().equals("old") ? always(LOST_WRITE) : every(1_000, always(LOST_WRITE))).apply(run),
                 run -> (run.name().equals("old") ? always(LOST_WRITE) : VALID).apply(run));
 
-        expect(report, Result.PENDING, "PENDING  new seed 1 has 1 lost-write in orders-0");
+        expectPendingLoss(report, "FAILED  new seed 1 has 1 lost-write in orders-0");
+        assertThat(directory.resolve("results/outcome.txt")).hasContent("failed");
+    }
+
+    /** Makes the cached runs of the build those of other jars. */
+    private void changeBuild() throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve(cache))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.writeString(file, Files.readString(file).replaceAll("(\"build\" ?: ?\")", "$1older "));
+            }
+        }
+    }
+
+    /** Expects a job that fails only because a loss is pending. */
+    private static void expectPendingLoss(CampaignReport report, String... lines) {
+        expect(report, Result.FAILED, lines);
+        assertThat(report.unexpected()).allMatch(RunSummary::isPending);
+    }
+
+    /** Runs four nights with new seeds and builds, and returns their results. */
+    private List<Result> laterNights(Behaviour onBuild) throws Exception {
+        List<Result> results = new ArrayList<>();
+        for (int night = 2; night <= 5; night++) {
+            seeds = Integer.toString(night);
+            folder = "night" + night;
+            changeBuild();
+            results.add(run(onBuild, VALID).decision().result());
+        }
+        return results;
+    }
+
+    @Test
+    void aPendingLossFailsEveryNightHoweverOftenTheReferenceRuns() throws Exception {
+        Behaviour once = run -> run.seed() == 1 ? always(LOST_WRITE).apply(run) : List.of();
+        expectPendingLoss(run(once, VALID));
+
+        assertThat(laterNights(once)).containsOnly(Result.FAILED);
+    }
+
+    @Test
+    void anotherPendingFindingEndsAfterEnoughRunsOfTheReference() throws Exception {
+        Behaviour once = run -> run.seed() == 1 ? always(DUPLICATE).apply(run) : List.of();
+        expect(run(once, VALID), Result.PENDING);
         assertThat(directory.resolve("results/outcome.txt")).hasContent("pending");
+
+        assertThat(laterNights(once)).startsWith(Result.PENDING).endsWith(Result.PASSED);
+    }
+
+    @Test
+    void aLossThatWasARegressionEndsOnceTheChangedBuildLacksIt() throws Exception {
+        expect(run(always(LOST_WRITE), VALID), Result.FAILED, "regression");
+
+        assertThat(laterNights(VALID)).startsWith(Result.FAILED, Result.PASSED);
+    }
+
+    @Test
+    void aLossThatTheSettingsAllowCountsIfOnlyARunOfTheComparisonShowsIt() throws Exception {
+        ViolationGroup allowed =
+                new ViolationGroup(new Signature(LOST_WRITE, Set.of(Fact.ALLOWED_BY_SETTINGS)), Map.of("other-0", 1L));
+        ViolationGroup old = in("orders-0", DUPLICATE, 1);
+
+        CampaignReport report = run(run -> run.seed() == 1 ? List.of(old) : List.of(old, allowed), always(old));
+
+        expect(report, Result.FAILED, "lost-write (allowed-by-settings) in 1 run");
     }
 
     @Test
     void theNextNightContinuesAnPendingFindingWithoutRepeatingARun() throws Exception {
         Behaviour once = run -> run.seed() == 1 ? always(LOST_WRITE).apply(run) : List.of();
         Behaviour rare = onlyFreshSeeds(every(35, always(LOST_WRITE)));
-        expect(run(once, rare), Result.PENDING);
+        expectPendingLoss(run(once, rare));
         List<Scenario> first = List.copyOf(executed);
 
         seeds = "2";
@@ -558,7 +620,7 @@ class ReferenceCampaignTest {
         Behaviour failing = run -> {
             throw new ScenarioException("a", "the reference cannot start");
         };
-        expect(run(always(LOST_WRITE), failing), Result.PENDING, "an earlier job saw it");
+        expectPendingLoss(run(always(LOST_WRITE), failing), "an earlier job saw it");
 
         folder = "confirmed";
         expect(run(always(LOST_WRITE), always(LOST_WRITE)), Result.PASSED, "pre-existing");
@@ -610,7 +672,7 @@ class ReferenceCampaignTest {
     @Test
     void comparisonsGetTheTimeThatTheCampaignLeavesButNoMore() throws Exception {
         budget = RUN_TIME.multipliedBy(24);
-        expect(run(every(1_000, always(LOST_WRITE)), VALID), Result.PENDING);
+        expectPendingLoss(run(every(1_000, always(LOST_WRITE)), VALID));
         assertThat(executed.size()).isEqualTo(24);
 
         folder = "other";
@@ -667,12 +729,7 @@ class ReferenceCampaignTest {
 
         folder = "next";
         seeds = "2";
-        try (Stream<Path> files = Files.walk(directory.resolve(cache))) {
-            // The cached runs of the build were made with other jars.
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Files.writeString(file, Files.readString(file).replaceAll("(\"build\" ?: ?\")", "$1older "));
-            }
-        }
+        changeBuild();
         Behaviour inEveryOtherRerun = onlyFreshSeeds(every(2, always(ofKnownBug())));
         expect(run(inEveryOtherRerun, VALID), Result.FAILED, "regression: " + KNOWN_BUG);
         assertThat(executed).hasSizeGreaterThan(6);

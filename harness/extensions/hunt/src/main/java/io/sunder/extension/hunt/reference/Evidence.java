@@ -23,6 +23,9 @@ final class Evidence {
     /** A recognized bug in this many scenarios of one job may have become more frequent. */
     private static final int MANY_SCENARIOS = 4;
 
+    /** A regression counts as fixed once the changed build has had this many runs without it. */
+    private static final int RUNS_OF_A_FIX = 10;
+
     /** The weight, in runs, of the guess at a finding's rate with which {@link #remainingCost} starts. */
     private static final int PRIOR_RUNS = 2;
 
@@ -169,6 +172,13 @@ final class Evidence {
     boolean needsAnotherJob() {
         return question.answer == ReferenceAnswer.PENDING
                 && (!question.carried || !question.scenario.isExhausted() || any(RateComparison::isLikelyRegression));
+    }
+
+    /** Returns whether the build under test has had enough runs to show a frequent finding, and none has shown it. */
+    boolean isAbsentFromBuild() {
+        return rates.stream()
+                .map(each -> each.own.build())
+                .allMatch(build -> build.runs() >= RUNS_OF_A_FIX && build.hits() == 0);
     }
 
     /** A recognized bug gets one run on each build, and more while it is frequent on the build under test. */

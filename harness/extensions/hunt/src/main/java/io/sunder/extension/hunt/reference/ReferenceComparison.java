@@ -65,6 +65,9 @@ final class ReferenceComparison implements ReferenceBuild.Session {
      */
     private final Set<RunKey> reviewed = new HashSet<>();
 
+    /** For each result that continues the regression of an earlier job, the result of that job. */
+    private final Map<RunKey, RunSummary> earlierRegressions = new HashMap<>();
+
     /** For each result, the time of its comparison runs that has not yet been written to the journal. */
     private final Map<RunKey, Double> unsavedSeconds = new HashMap<>();
 
@@ -126,7 +129,12 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 .findFirst()
                 .or(() -> carried.isPending() ? Optional.of(add(carried)) : Optional.empty())
                 .filter(result -> !reviewed.contains(result.key()))
-                .ifPresent(result -> ask(result, true));
+                .ifPresent(result -> {
+                    if (!continued.attributions().equals(triaged.attributions())) {
+                        earlierRegressions.put(result.key(), earlier);
+                    }
+                    ask(result, true);
+                });
     }
 
     /** A regression is asked again. If the build is unchanged, its cached runs give the same answer at once. */
@@ -322,6 +330,11 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 .anyMatch(part -> questions.stream()
                         .noneMatch(
                                 asked -> asked.scenario == scenario && asked.hasRun && asked.finding.includes(part)));
+        // What the settings allow is not compared, so it is news unless it has failed the job already.
+        news |= prepared.hasCertainlyFailed()
+                && journal.latest().stream()
+                        .filter(RunSummary::hasCertainlyFailed)
+                        .noneMatch(saved -> FindingCause.allOf(saved).containsAll(FindingCause.allOf(prepared)));
         if (news) {
             // The time of the run counts for the result that was compared.
             RunSummary added = add(prepared.withOrigin(run.origin().withSeed(run.seed()))
@@ -391,19 +404,31 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         for (Question question :
                 questions.stream().filter(each -> each.scenario == scenario).toList()) {
             RunSummary result = journal.latest(List.of(question.key)).get(0);
-            boolean continued = withoutGaps(result).isPending()
-                    && questions.evidence(question).needsAnotherJob();
+            boolean continued = result.isPending() && needsAnotherJob(question, result);
             if (continued || (question.answer == ReferenceAnswer.REGRESSION && !scenario.ofReference.isEmpty())) {
                 byKind.putIfAbsent(
                         Map.entry(
                                 question.finding.manifestation(),
                                 question.finding.sizes().keySet()),
-                        result);
+                        continued && result.hasPendingLoss()
+                                ? earlierRegressions.getOrDefault(question.key, result)
+                                : result);
             }
         }
         return Stream.concat(byKind.values().stream(), leads.forNextJob(scenario).stream())
                 .distinct()
                 .<JsonNode>map(ResultFile::toJson)
                 .toList();
+    }
+
+    /**
+     * Returns whether the next job should continue a question of a pending result. No number of runs on the reference
+     * accepts a loss. It ends only if it was a regression, and so frequent, and the changed build no longer shows it.
+     */
+    private boolean needsAnotherJob(Question question, RunSummary result) {
+        Evidence evidence = questions.evidence(question);
+        return result.hasPendingLoss() && question.answer == ReferenceAnswer.PENDING
+                ? !(earlierRegressions.containsKey(question.key) && evidence.isAbsentFromBuild())
+                : evidence.needsAnotherJob();
     }
 }
