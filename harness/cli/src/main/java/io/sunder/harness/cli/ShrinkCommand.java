@@ -6,11 +6,11 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.shrink.OtherResults;
 import io.sunder.harness.campaign.shrink.ShrinkDirectory;
 import io.sunder.harness.campaign.shrink.ShrinkListener;
 import io.sunder.harness.campaign.shrink.ShrinkReport;
 import io.sunder.harness.campaign.shrink.ShrinkResult;
-import io.sunder.harness.campaign.shrink.ShrinkResult.Decision;
 import io.sunder.harness.campaign.shrink.ShrinkTask;
 import io.sunder.harness.campaign.shrink.WrittenScenario;
 import io.sunder.harness.cli.ReplayCommand.ReplayOptions;
@@ -19,6 +19,8 @@ import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Item;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Colour;
@@ -29,6 +31,7 @@ import io.sunder.histories.verdict.AnomalySelector;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -58,7 +61,8 @@ import picocli.CommandLine.Option;
             "anomaly, and the result is a scenario with a seed that replays exactly. Without --runtime, the search is",
             "simulated if that shows the anomaly, and its result is the smallest scenario that also fails on real nodes.",
             "Exit code: 0 the search is complete; 2 the budget was used up, the command was stopped, or the anomaly was",
-            "           not reproduced; 254 no such run, or the run has no anomaly; 255 harness error."
+            "           not reproduced; 1 a run of the search has shown another violation, and was kept;",
+            "           254 no such run, or the run has no anomaly; 255 harness error."
         })
 final class ShrinkCommand implements Callable<Integer> {
     @Mixin
@@ -85,6 +89,9 @@ final class ShrinkCommand implements Callable<Integer> {
     private SharedOptions.Fresh fresh = new SharedOptions.Fresh();
 
     @Mixin
+    private SharedOptions.BaselineOption baseline = new SharedOptions.BaselineOption();
+
+    @Mixin
     private VerbosityOptions verbosity = new VerbosityOptions();
 
     @Override
@@ -98,7 +105,8 @@ final class ShrinkCommand implements Callable<Integer> {
             if (!budget.isZero()) {
                 options.prepare(task.run(), console);
             }
-            ParallelRunner runner = new ParallelRunner(shutdown.runs());
+            OtherResults others = new OtherResults(directory, task.run(), baseline.read(), fresh.enabled);
+            ParallelRunner runner = others.watch(new ParallelRunner(shutdown.runs()), task.original());
             TimeBudget time = new TimeBudget(budget);
             Symptom symptom = task.run().symptom(task.anomaly());
             ShrinkListener progress = new ShrinkProgress(console);
@@ -115,15 +123,15 @@ final class ShrinkCommand implements Callable<Integer> {
                         .get()
                         .shrink(symptom, runner, List.of(task.run()), directory, fresh.enabled, time, progress);
                 if (report.history().isPresent() || runner.isStopped()) {
-                    return conclude(report, true, directory, console);
+                    return shutdown.exitWith(conclude(report, true, others.save(), directory, console));
                 }
                 console.print("          not shown in simulation; searching on real nodes");
             }
             List<SavedRun> real = isReal || isChosen ? List.of() : onRealNodes(task.run(), console);
             console.progress("starting the first run");
             boolean anew = fresh.enabled || simulated.isPresent();
-            return conclude(
-                    task.shrink(symptom, runner, real, directory, anew, time, progress), isReal, directory, console);
+            ShrinkReport report = task.shrink(symptom, runner, real, directory, anew, time, progress);
+            return shutdown.exitWith(conclude(report, isReal, others.save(), directory, console));
         }
     }
 
@@ -141,7 +149,8 @@ final class ShrinkCommand implements Callable<Integer> {
      * Prints the result, and returns the exit code. If the original run used real nodes, the shrinking is unfinished
      * until its result has been confirmed on real nodes.
      */
-    private static int conclude(ShrinkReport report, boolean isReal, ShrinkDirectory directory, Console console) {
+    private static int conclude(
+            ShrinkReport report, boolean isReal, List<RunSummary> others, ShrinkDirectory directory, Console console) {
         console.print("");
         console.print(report.summary());
         ShrinkResult result = report.result();
@@ -150,13 +159,25 @@ final class ShrinkCommand implements Callable<Integer> {
                         ? Optional.of(
                                 "the simulated result is not confirmed; with --runtime and --fresh, the search stays on real nodes")
                         : Optional.empty());
-        TerminalSummary summary = unfinished
-                .map(reason -> new TerminalSummary(Colour.YELLOW, "UNFINISHED", reason))
-                .orElseGet(() -> new TerminalSummary(
-                        Colour.GREEN,
-                        "SHRUNK",
+        List<Item> items = new ArrayList<>(others.stream().map(RunSummary::item).toList());
+        items.add(unfinished
+                .<Item>map(Item.Untested::new)
+                .orElse(new Item.Check(
                         "the smallest scenario that was found for "
-                                + report.task().anomaly().json()));
+                                + report.task().anomaly().json(),
+                        1,
+                        0)));
+        Decision decision = Decision.of(items);
+        TerminalSummary summary = switch (decision.result()) {
+            case PASSED -> new TerminalSummary(Colour.GREEN, "SHRUNK", decision.sentence());
+            case PENDING, UNKNOWN ->
+                new TerminalSummary(Colour.YELLOW, "UNFINISHED", unfinished.orElse(decision.sentence()));
+            case ERROR, FAILED -> decision.summary();
+        };
+        for (RunSummary other : others) {
+            summary.add(Rank.ESSENTIAL, "found", "while shrinking: " + other.headline());
+            other.directory().ifPresent(run -> summary.addPath("kept", NextCommands.relative(run.path())));
+        }
         if (result.smallest().isEmpty()
                 || (result.unfinished().isPresent() && report.history().isPresent())) {
             summary.add(Rank.ESSENTIAL, "resume", "run the command again");
@@ -167,7 +188,7 @@ final class ShrinkCommand implements Callable<Integer> {
                         .addPath("report", NextCommands.relative(directory.summary()))
                         .addNext(report.command(), "run it"));
         console.conclude(summary);
-        return unfinished.isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
+        return ExitCode.of(decision);
     }
 
     /** The run may have been downloaded, so its author must not be able to redirect the results. */
@@ -214,7 +235,7 @@ final class ShrinkCommand implements Callable<Integer> {
         }
 
         @Override
-        public void decided(Decision decision) {
+        public void decided(ShrinkResult.Decision decision) {
             console.detail(ShrinkReport.row(decision));
         }
     }

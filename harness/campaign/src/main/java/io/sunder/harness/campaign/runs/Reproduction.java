@@ -5,10 +5,12 @@ import io.sunder.histories.verdict.GuaranteesJson;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,18 +85,28 @@ public final class Reproduction {
         return List.copyOf(replays);
     }
 
-    /** Returns the replays that count, and whose run directories are kept. */
+    /** Returns the replays whose run directories are kept: the first hit, miss, and replay with each anomaly. */
     public List<RunSummary> kept() {
         List<RunSummary> counted = replays.stream()
                 .filter(replay -> symptom.counts(replay) || comparisons.containsKey(replay))
                 .toList();
-        return keepAll
-                ? counted
-                : Stream.of(true, false)
-                        .flatMap(hit -> counted.stream()
-                                .filter(replay -> (symptom.isShownBy(replay) && !hasDiverged(replay)) == hit)
-                                .limit(1))
-                        .toList();
+        if (keepAll) {
+            return counted;
+        }
+        Stream<RunSummary> firstHitAndMiss = Stream.of(true, false)
+                .flatMap(hit -> counted.stream()
+                        .filter(replay -> (symptom.isShownBy(replay) && !hasDiverged(replay)) == hit)
+                        .limit(1));
+        Set<String> anomaliesSoFar = new HashSet<>();
+        List<RunSummary> withAnotherAnomaly = new ArrayList<>();
+        for (RunSummary replay : replays) {
+            if (anomaliesSoFar.addAll(replay.violations().keySet())) {
+                withAnotherAnomaly.add(replay);
+            }
+        }
+        return Stream.concat(firstHitAndMiss, withAnotherAnomaly.stream())
+                .distinct()
+                .toList();
     }
 
     /** Returns the latest replay as a line such as {@code 3/10  invalid  14.2 s  reproduced  lost-write 12}. */

@@ -103,7 +103,12 @@ public final class ResultFile {
 
     /** Returns a result with its run in this directory, ready for changes; see {@link RunStore#adopt}. */
     public RunSummary adopt(RunSummary result) {
-        return new RunStore(file.resolveSibling("")).adopt(result);
+        return runs().adopt(result);
+    }
+
+    /** Returns the store beside this file. */
+    public RunStore runs() {
+        return new RunStore(file.resolveSibling(""));
     }
 
     /** Deletes the file. */

@@ -107,6 +107,8 @@ final class PartSearch {
             return; // It only repeats a default, and the smallest scenario now has the edits without it.
         } else if (obstacle.isPresent()) {
             notTried(part, obstacle.get());
+        } else if (shrinker.addsTrivialStep(candidate)) {
+            notTried(part, "another step would test nothing without it");
         } else if (LoadReductions.isLarger(candidate, smallest)) {
             notTried(part, "its default makes the run larger");
         } else if (shrinker.tryCandidate(part.kind() == PartKind.FAULT ? "faults" : "settings", candidate)) {

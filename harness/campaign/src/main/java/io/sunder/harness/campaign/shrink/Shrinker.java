@@ -14,6 +14,7 @@ import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.plan.TrivialSteps;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -254,11 +255,17 @@ public final class Shrinker {
         } catch (ScenarioException e) {
             return false;
         }
-        if (parsed.equals(smallest()) || rejected.containsKey(parsed.withSeed(0))) {
+        if (addsTrivialStep(parsed) || parsed.equals(smallest()) || rejected.containsKey(parsed.withSeed(0))) {
             return false;
         }
         Evaluation evaluation = strategy.candidate(parsed);
         return decide(step, evaluation, evaluation.good());
+    }
+
+    /** Returns whether a candidate has one more step that tests nothing. {@code sunder run} would refuse it. */
+    boolean addsTrivialStep(Scenario candidate) {
+        return TrivialSteps.in(candidate.schedule()).count()
+                > TrivialSteps.in(smallest().schedule()).count();
     }
 
     /** Returns a scenario as it is read from its file, or throws a {@link ScenarioException} if that is invalid. */

@@ -56,14 +56,15 @@ public record CampaignReport(
     }
 
     /**
-     * Returns the current report on the results and runs in a campaign's directory. The results that a comparison with
-     * a reference has added count as planned runs.
+     * Returns the current report on the results and runs in a campaign's directory. The results that triage has added
+     * count as planned runs.
      */
     public static CampaignReport of(CampaignPlan given, ResultFile file, RunStore runs) {
         Set<RunKey> planned = Set.copyOf(given.entries());
         Stream<RunKey> added = file.latest().stream()
                 .filter(result -> !planned.contains(result.key())
-                        && !result.findings().attributions().isEmpty())
+                        && (result.key().isInTriage()
+                                || !result.findings().attributions().isEmpty()))
                 .map(RunSummary::key);
         CampaignPlan plan =
                 given.withEntries(Stream.concat(given.entries().stream(), added).toList());
@@ -105,7 +106,7 @@ public record CampaignReport(
     }
 
     /**
-     * Returns whether a result is an episode of a hunt. The reruns that a comparison has added are not, so they cannot
+     * Returns whether a result is an episode of a hunt. The reruns that triage has added are not, so they cannot
      * make up for episodes without a verdict.
      */
     private boolean isEpisode(RunSummary result) {

@@ -1,24 +1,24 @@
 package io.sunder.harness.campaign.triage;
 
-import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ConfirmationRuns;
 import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.ResultListener;
+import io.sunder.harness.campaign.runs.RunExecutor;
 import io.sunder.harness.campaign.runs.RunFindings.Stage;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.shrink.OtherViolations;
 import io.sunder.harness.campaign.shrink.ShrinkDirectory;
 import io.sunder.harness.campaign.shrink.ShrinkListener;
 import io.sunder.harness.campaign.shrink.ShrinkReport;
 import io.sunder.harness.campaign.shrink.ShrinkTask;
 import io.sunder.harness.campaign.shrink.WrittenScenario;
-import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
@@ -37,10 +37,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Shrinks one run of each cause that has failed a job, and then confirms it on real nodes if it was simulated. The
- * journal records the {@link Stage} of that run, so a later call continues there. Not thread-safe.
+ * journal records the {@link Stage} of that run, so a later call continues there. The journal also gets the
+ * {@link OtherViolations} of these steps. Not thread-safe.
  */
 final class FollowUps {
     /** The number of runs by which a scenario is measured; in simulation, the number of seeds for a rare race. */
@@ -55,19 +57,23 @@ final class FollowUps {
     private static final int MIN_SHRINK_RUNS = 4;
 
     private final ResultFile journal;
-    private final Baseline baseline;
+    private final TriagedJob job;
     private final Optional<ReferenceBuild> reference;
+    private final UnaryOperator<RunSummary> prepare;
     private final ParallelRunner runner;
     private final ResultListener listener;
 
+    /** Creates the follow-ups of a job. {@code prepare} gives a new result its first answers from the reference. */
     FollowUps(
             ResultFile journal,
-            Baseline baseline,
+            TriagedJob job,
             Optional<ReferenceBuild> reference,
+            UnaryOperator<RunSummary> prepare,
             ParallelRunner runner,
             ResultListener listener) {
         this.journal = journal;
-        this.baseline = baseline;
+        this.job = job;
+        this.prepare = prepare;
         this.reference = reference;
         this.runner = runner;
         this.listener = listener;
@@ -91,7 +97,7 @@ final class FollowUps {
     static List<RunSummary> representatives(List<RunSummary> results) {
         Map<List<Object>, List<RunSummary>> byCause = new LinkedHashMap<>();
         for (RunSummary result : results) {
-            if (result.directory().isPresent() && result.origin().isPresent() && result.result() == Result.FAILED) {
+            if (result.directory().isPresent() && result.origin().isPresent() && result.hasCertainlyFailed()) {
                 result.leadingFinding()
                         .map(group -> List.<Object>of(result.origin().get().work(), FindingCause.of(group, result)))
                         .ifPresent(cause -> byCause.computeIfAbsent(cause, _ -> new ArrayList<>())
@@ -129,10 +135,12 @@ final class FollowUps {
                 // Others may use that cluster, and the user has asked only for the planned runs on it.
                 remark = "not shrunk, because it ran on an existing cluster; 'sunder shrink' does that on request";
             } else if (shrinking) {
-                remark = shrink(run, signature.anomaly(), symptom, time);
+                remark = shrink(run, signature.anomaly(), symptom, otherThan(finding), time);
                 reached = run.runtime().hasRealNodes() ? Stage.FINISHED : Stage.SHRUNK;
             } else {
-                remark = new ConfirmationRuns(runner, () -> time.remaining().compareTo(MIN_TIME) < 0)
+                remark = new ConfirmationRuns(
+                                otherThan(finding).watchReplays(runner),
+                                () -> time.remaining().compareTo(MIN_TIME) < 0)
                         .confirm(run, symptom);
             }
         } catch (SunderException e) {
@@ -141,6 +149,28 @@ final class FollowUps {
         if (!runner.isStopped()) {
             record(finding.key(), reached, remark, time.elapsed());
         }
+    }
+
+    /** Returns the watcher that adds to the journal what only the runs for a finding show in its scenario. */
+    private OtherViolations otherThan(RunSummary finding) {
+        OtherViolations others =
+                new OtherViolations(job.baseline(), journal.runs().root(), found -> {
+                    long number = journal.latest().stream()
+                                    .filter(saved -> saved.key().isInTriage())
+                                    .count()
+                            + 1;
+                    RunSummary keyed = found.withKey(finding.key().inTriage(number));
+                    String remark = "found while shrinking or confirming " + finding.key();
+                    RunSummary added = journal.add(
+                            prepare.apply(keyed.withKey(job.keyOfAdded(keyed)).withRemark(remark)));
+                    listener.followedUp(added, remark + ": " + added.anomalies());
+                });
+        others.ignore(finding, finding.findings().groups());
+        journal.latest().stream()
+                .filter(saved ->
+                        saved.key().testedScenario().equals(finding.key().testedScenario()))
+                .forEach(saved -> others.ignore(saved, saved.newFindings()));
+        return others;
     }
 
     private void record(RunKey key, Stage reached, String remark, Duration taken) {
@@ -153,12 +183,14 @@ final class FollowUps {
     }
 
     /** Shrinks a run as {@code sunder shrink} does, in simulation if that shows it. Returns a remark on the result. */
-    private String shrink(SavedRun run, AnomalySelector anomaly, Symptom symptom, TimeBudget time)
+    private String shrink(
+            SavedRun run, AnomalySelector anomaly, Symptom symptom, OtherViolations others, TimeBudget time)
             throws InterruptedException {
         ShrinkTask task =
                 new ShrinkTask(run, WrittenScenario.of(run, TrustPolicy.strict()), anomaly, false, SHRINK_RUNS, 1);
         ShrinkDirectory directory = new ShrinkDirectory(run.directory().resolve("shrink"));
-        ParallelRunner candidates = runner.with((planned, created) -> runCandidate(planned, created, symptom));
+        RunExecutor watched = others.watchCandidates(runner, task.original()).executor();
+        ParallelRunner candidates = runner.with((planned, created) -> runCandidate(watched, planned, created, symptom));
         Optional<ShrinkTask> simulated = run.runtime().hasRealNodes() && !task.hasStartedIn(directory)
                 ? task.inSimulation(progress -> {})
                 : Optional.empty();
@@ -186,12 +218,12 @@ final class FollowUps {
      * Runs a candidate with the dumps by which known bugs are recognized. If the reference shows the symptom too, the
      * candidate may have shrunk into an old bug, and so counts as a miss.
      */
-    private RunSummary runCandidate(PlannedRun planned, Consumer<RunDirectory> created, Symptom symptom)
+    private RunSummary runCandidate(
+            RunExecutor executor, PlannedRun planned, Consumer<RunDirectory> created, Symptom symptom)
             throws InterruptedException {
         boolean verdictOnly = planned.settings().simulation().followUp() == FollowUp.NONE;
-        RunSummary result = runner.executor()
-                .execute(verdictOnly ? planned.withFollowUp(FollowUp.REPORT) : planned, created)
-                .against(baseline);
+        RunSummary result = executor.execute(verdictOnly ? planned.withFollowUp(FollowUp.REPORT) : planned, created)
+                .against(job.baseline());
         return reference.isPresent()
                         && symptom.isShownBy(result)
                         && reference.get().shows(planned.settings(), symptom, runner)

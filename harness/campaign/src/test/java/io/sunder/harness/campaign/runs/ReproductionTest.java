@@ -113,11 +113,11 @@ class ReproductionTest {
     }
 
     @Test
-    void keepsTheFirstHitTheFirstMissAndHarnessErrors() throws InterruptedException {
+    void keepsTheFirstHitTheFirstMissEachAnomalyAndHarnessErrors() throws InterruptedException {
         assertEquals(
-                List.of("lost-write 3", ""),
+                List.of("lost-write 3", "", "phantom 1", "duplicate 1"),
                 mixed(false).kept().stream().map(RunSummary::anomalies).toList());
-        assertEquals(3, store.resolve("s").toFile().list((parent, name) -> RunDirectory.isName(name)).length);
+        assertEquals(5, store.resolve("s").toFile().list((parent, name) -> RunDirectory.isName(name)).length);
         assertEquals(5, mixed(true).kept().size());
     }
 

@@ -81,6 +81,17 @@ class PartSearchTest {
         return new Shrunk(search.text(smallest), search.answers(smallest), search.shortened(smallest));
     }
 
+    @Test
+    void aStepStaysIfTheOneBeforeItWouldBeHealedAtOnce() throws InterruptedException {
+        Shrunk shrunk = shrink(
+                "name: steps\nfaults:\n  - wait: {acked: 10}\n  - {id: down, kill: 1}\n  - {id: last, pause: 2, for: 1s}\n",
+                scenario ->
+                        scenario.faults().stream().anyMatch(fault -> fault.id().equals("down")));
+
+        assertThat(shrunk.text()).contains("id: last");
+        assertThat(shrunk.parts(Need.NOT_TRIED)).anyMatch(part -> part.contains("last"));
+    }
+
     private static boolean lasts(Scenario scenario, String id, int seconds) {
         return scenario.faults().stream()
                 .anyMatch(

@@ -11,10 +11,12 @@ import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunExecutor;
 import io.sunder.harness.campaign.runs.RunFindings.Stage;
 import io.sunder.harness.campaign.runs.RunFindings.Triaged;
+import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -32,6 +34,33 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which runs are shrunk, and in which order. */
 class FollowUpsTest {
+    private static final class UnusedJob implements TriagedJob {
+        @Override
+        public String name() {
+            return "job";
+        }
+
+        @Override
+        public Optional<RunSettings> recreate(Origin origin) {
+            return Optional.empty();
+        }
+
+        @Override
+        public RunKey keyOfAdded(RunSummary result) {
+            return result.key();
+        }
+
+        @Override
+        public Baseline baseline() {
+            return Baseline.NONE;
+        }
+
+        @Override
+        public boolean isSample() {
+            return false;
+        }
+    }
+
     private static RunSummary kept(RunSummary result, double seconds) {
         long seed = result.key().seed();
         return result.withSeconds(seconds)
@@ -80,7 +109,7 @@ class FollowUpsTest {
         };
         ParallelRunner runner = new ParallelRunner(new OngoingRuns(), forbidden, System::nanoTime);
 
-        new FollowUps(journal, Baseline.NONE, Optional.empty(), runner, (planned, result) -> {})
+        new FollowUps(journal, new UnusedJob(), Optional.empty(), result -> result, runner, (planned, result) -> {})
                 .takeNext(Duration.ofMinutes(1));
 
         assertThat(journal.latest().get(0).details()).anyMatch(line -> line.contains("ran on an existing cluster"));
