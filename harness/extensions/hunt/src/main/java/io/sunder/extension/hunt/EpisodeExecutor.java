@@ -17,10 +17,15 @@ import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.verdict.Grounds;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -87,13 +92,27 @@ final class EpisodeExecutor implements RunExecutor {
         created.accept(directory);
         Optional<NodesInMemory> nodes = NodesInMemory.create(settings.runtime(), directory);
         try {
-            return conclude(planned, directory, runs.record(settings, directory), nodes);
+            return conclude(
+                    planned, directory, excusingFaults(runs.record(settings, directory), directory.history()), nodes);
         } catch (RuntimeException e) {
             nodes.ifPresent(NodesInMemory::moveToDisk);
             throw e;
         } finally {
             nodes.ifPresent(NodesInMemory::close);
         }
+    }
+
+    /**
+     * Checks a history again without the default requirement if faults alone account for its losses. The hunt has drawn
+     * those faults, and no setting of the user would have survived them, so the losses are only reported.
+     */
+    static CheckedHistory excusingFaults(CheckedHistory checked, Path history) {
+        List<Grounds> grounds = checked.verdict().violations().stream()
+                .flatMap(found -> found.grounds().stream())
+                .toList();
+        boolean faultsAlone = grounds.stream().anyMatch(each -> each.kind() == Grounds.Kind.FAULT)
+                && grounds.stream().allMatch(each -> each.isPermitted() && !each.isPermittedBySettings());
+        return faultsAlone ? HistoryCheck.examine(HistorySource.of(history).requiring(Requirements.CONTRACT)) : checked;
     }
 
     /** Returns the result of a checked run. A finding counts even if its files cannot be completed. */

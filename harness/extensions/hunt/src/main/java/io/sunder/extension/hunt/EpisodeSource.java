@@ -9,19 +9,23 @@ import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunExecutor;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.triage.TriagedJob;
+import io.sunder.harness.decision.Item;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.runtime.process.InstrumentedJar;
 import io.sunder.workloads.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -30,12 +34,13 @@ import java.util.stream.Collectors;
 /**
  * Generates the episodes that are missing from a hunt's journal, in the order of their numbers. An episode is
  * determined by its {@link Origin}, which the journal records. The origin has the hunt's own seed, unless the first
- * episode drawn with it was rejected because of the {@link RepeatedFindings}. Thread-safe.
+ * episode drawn with it was rejected because of the {@link RepeatedFindings}, or because the target supports none of
+ * its faults. Thread-safe.
  */
 final class EpisodeSource implements TriagedJob {
     private static final int MAX_CONSECUTIVE_UNSUPPORTED = 50;
 
-    /** The last of these draws is taken whatever features it has. */
+    /** The last of these draws is taken whatever features and faults it has. */
     private static final int MAX_DRAWS = 8;
 
     private final HuntSettings settings;
@@ -81,14 +86,14 @@ final class EpisodeSource implements TriagedJob {
             RunKey key = new RunKey(Hunt.NAME, shard.episode(++position));
             Optional<RunSummary> saved = Optional.ofNullable(earlier.get(key));
             if (saved.filter(RunSummary::hasVerdict).isEmpty()) {
+                Origin origin = saved.flatMap(RunSummary::origin).orElseGet(() -> draw(key.seed()));
                 try {
-                    Origin origin = saved.flatMap(RunSummary::origin).orElseGet(() -> draw(key.seed()));
                     RunSettings run = settingsOf(origin);
                     settings.reference().ifPresent(reference -> reference.requireOtherThan(run));
                     running.put(key, origin);
                     return new PlannedRun(key, run).withFollowUp(FollowUp.REPORT);
                 } catch (ScenarioException e) {
-                    skipUnsupported(e);
+                    recordUnsupported(key, origin, e);
                 }
             }
         }
@@ -104,7 +109,9 @@ final class EpisodeSource implements TriagedJob {
         RandomGenerator random = Clock.system().random(~settings.seed(), Math.toIntExact(number));
         Origin origin = new Origin(work, settings.seed(), number, number);
         for (int draws = 1;
-                draws < MAX_DRAWS && random.nextDouble() >= repeated.acceptance(featuresOf(origin));
+                draws < MAX_DRAWS
+                        && (random.nextDouble() >= repeated.acceptance(featuresOf(origin))
+                                || !isSupported(plan(origin)));
                 draws++) {
             origin = new Origin(work, random.nextLong(), number, number);
         }
@@ -138,8 +145,8 @@ final class EpisodeSource implements TriagedJob {
     }
 
     /**
-     * Returns the origin of an episode that has ended, or empty if it is skipped because the target does not support
-     * it.
+     * Returns the origin of an episode that has ended, or empty if the target does not support it. The journal
+     * has it then.
      *
      * @throws ScenarioException if the user's scenario is at fault, such as an application that does not start
      */
@@ -147,7 +154,7 @@ final class EpisodeSource implements TriagedJob {
         Origin origin = Objects.requireNonNull(running.remove(result.key()));
         ScenarioException reason = unsupported.remove(result.key());
         if (reason != null && settings.base().isEmpty()) {
-            skipUnsupported(reason);
+            recordUnsupported(result.key(), origin, reason);
             return Optional.empty();
         }
         if (reason != null && journal.latest().stream().noneMatch(RunSummary::hasVerdict)) {
@@ -157,9 +164,63 @@ final class EpisodeSource implements TriagedJob {
         return Optional.of(origin);
     }
 
-    private void skipUnsupported(ScenarioException reason) {
+    /** Adds an episode that cannot run to the journal, where it counts as one without a verdict. */
+    private void recordUnsupported(RunKey key, Origin origin, ScenarioException reason) {
+        journal.add(RunSummary.of(key, Status.UNKNOWN, Status.VALID, Map.of(), "not supported: " + reason.getMessage())
+                .withOrigin(origin));
         if (++consecutiveUnsupported >= MAX_CONSECUTIVE_UNSUPPORTED) {
             throw new RunException("the hunt was aborted: " + reason.getMessage(), reason);
+        }
+    }
+
+    /**
+     * Returns the reasons why a call of the hunt has tested too little, apart from those that {@link HuntReport}
+     * derives from the whole journal. Earlier calls do not stand in for this one, because the program under test may
+     * have changed since.
+     *
+     * @param ofThisCall the results that the call has added
+     */
+    synchronized List<String> shortfalls(List<RunSummary> ofThisCall) {
+        List<RunSummary> added = HuntReport.episodes(ofThisCall);
+        Item.Sample now = new Item.Sample(added.stream().map(RunSummary::item).toList());
+        if (!earlier.isEmpty() && !now.hasEnough()) {
+            return List.of(
+                    "only " + now.judged() + " of the " + added.size() + " episodes of this call reached a verdict");
+        }
+        List<String> reasons = new ArrayList<>();
+        if (!earlier.isEmpty() && settings.mayChangeUnnoticed()) {
+            reasons.addAll(HuntReport.tooFew(added, " of this call"));
+        }
+        List<Origin> judged = HuntReport.episodes(journal.latest()).stream()
+                .filter(result -> Item.Sample.isJudged(result.item()))
+                .flatMap(result -> result.origin().stream())
+                .toList();
+        Map<String, String> requests = new TreeMap<>();
+        settings.features().required().forEach(name -> requests.put(name, "--with " + name));
+        for (int i = 0; i < settings.faults().size(); i++) {
+            requests.put(new CustomFault(settings.faults().get(i)).name(), "--fault number " + (i + 1));
+        }
+        requests.forEach((name, option) -> {
+            if (judged.stream().noneMatch(origin -> has(plan(origin), name))) {
+                reasons.add("no episode with a verdict had what " + option + " asks for");
+            }
+        });
+        return reasons;
+    }
+
+    /** Returns whether a plan has a feature, or a fault of a template. An episode omits the unsupported faults. */
+    private boolean has(EpisodePlan plan, String name) {
+        return plan.features().names().contains(name)
+                || plan.faults().stream()
+                        .filter(fault -> fault.template().equals(name))
+                        .anyMatch(fault -> isSupported(new EpisodePlan(plan.features(), List.of(fault))));
+    }
+
+    private boolean isSupported(EpisodePlan plan) {
+        try {
+            return !generator.scenario(plan, 1).faults().isEmpty();
+        } catch (ScenarioException e) {
+            return false;
         }
     }
 

@@ -17,8 +17,6 @@ import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.triage.ReferenceBuild;
 import io.sunder.harness.campaign.triage.Triage;
-import io.sunder.harness.decision.Item;
-import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
@@ -149,7 +147,7 @@ public final class Hunt implements AutoCloseable {
         TimeBudget budget = runner.startBudget(settings.budget());
         HuntOutput output = new HuntOutput(settings, journal, budget, console);
         source.endWhen(() -> stopCondition.getAsBoolean()
-                || (settings.firstOnly() && ofThisCall().anyMatch(result -> result.result() == Result.FAILED)));
+                || (settings.firstOnly() && ofThisCall().anyMatch(RunSummary::hasCertainlyFailed)));
         Triage triage = new Triage(
                 source,
                 journal,
@@ -212,22 +210,12 @@ public final class Hunt implements AutoCloseable {
         return directory.summarize(report.withShortfalls(shortfalls()).withBaseline(settings.baseline()));
     }
 
-    /**
-     * Returns the reasons why this invocation has tested too little to pass. The episodes of earlier invocations do not
-     * count, because the program under test may have changed since.
-     */
+    /** Returns the reasons why this invocation has tested too little to pass. */
     private List<String> shortfalls() {
         if (runs.isStopped()) {
             return List.of("the hunt was stopped before its budget was used up");
         }
-        Item.Sample now = new Item.Sample(ofThisCall()
-                .filter(result -> result.key().scenario().equals(NAME))
-                .map(RunSummary::item)
-                .toList());
-        return earlier.isEmpty() || now.hasEnough()
-                ? List.of()
-                : List.of("only " + now.judged() + " of the " + now.episodes().size()
-                        + " episodes of this call reached a verdict");
+        return source.shortfalls(ofThisCall().toList());
     }
 
     /** Unlocks the directory. */

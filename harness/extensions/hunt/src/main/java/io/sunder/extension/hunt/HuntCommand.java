@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
             "Searches for unknown bugs in short episodes of random faults.",
             "It simulates them if it can, shrinks new findings, and confirms them on real nodes. Run it again to resume.",
             "With a scenario, such as that of your application, only the faults are random.",
-            "A loss that the settings allow does not fail a hunt, unless the scenario has 'require: [durability]'.",
+            "A loss that the scenario's settings allow then fails the hunt, as it fails a run.",
             "Each job has its own cluster or simulation worker, and needs about one CPU.",
             ""
         },
@@ -57,9 +57,10 @@ import picocli.CommandLine.Parameters;
             "  sunder hunt billing.yaml --budget 30m --folder store/billing",
             "  sunder hunt --target kafka-home:build --reference kafka:4.4.0 --folder tonight",
             "",
-            "Exit code: 1 for a new violation; else 2 if a cluster did not start or recover, the hunt was stopped,",
-            "a finding is pending, or fewer than nine tenths of the episodes reached a verdict (255 if the harness then",
-            "failed in one); else 0."
+            "Exit code: 1 for a new violation or a pending loss; else 2 if a cluster did not start or recover, the hunt",
+            "was stopped, a finding is pending, no episode had a fault that you asked for, or fewer than "
+                    + HuntReport.MIN_EPISODES + " episodes or",
+            "nine tenths of all reached a verdict (255 if the harness failed in one of the others); else 0."
         })
 public final class HuntCommand implements Callable<Integer>, Subcommand {
     /** In this time, a worker with the optimizing compiler has made up for its slower start. */

@@ -16,6 +16,7 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.decision.Item;
 import io.sunder.harness.io.console.Console;
 import io.sunder.histories.verdict.Printable;
 import java.io.IOException;
@@ -29,6 +30,9 @@ import java.util.Optional;
 
 /** Derives the report of a hunt, or of its merged shards, from the journal. */
 final class HuntReport {
+    /** The number of episodes that must reach a verdict. Fewer have drawn too few of the faults to mean anything. */
+    static final int MIN_EPISODES = 10;
+
     private HuntReport() {}
 
     /** Returns a remark for each reason why no episode will have some feature, fault or evidence. */
@@ -76,7 +80,24 @@ final class HuntReport {
         return CampaignReport.of(new CampaignPlan(entries, seeds, plan.identities()), journal, new RunStore(directory))
                 .asEpisodes()
                 .withRemarks(remarks)
-                .withShortfalls(stalls(episodes));
+                .withShortfalls(stalls(episodes))
+                .withShortfalls(tooFew(episodes, ""));
+    }
+
+    /**
+     * Returns a shortfall if fewer than {@link #MIN_EPISODES} were judged, and none has failed.
+     *
+     * @param which follows the word "episodes" in the shortfall
+     */
+    static List<String> tooFew(List<RunSummary> episodes, String which) {
+        long judged = episodes.stream()
+                .map(RunSummary::item)
+                .filter(Item.Sample::isJudged)
+                .count();
+        return judged >= MIN_EPISODES || episodes.stream().anyMatch(RunSummary::hasCertainlyFailed)
+                ? List.of()
+                : List.of("only " + counted(judged, "episode") + which + " reached a verdict, but a hunt needs "
+                        + MIN_EPISODES + "; give it a longer --budget");
     }
 
     private static String describe(List<RunSummary> episodes) {
@@ -94,7 +115,9 @@ final class HuntReport {
                         episodes.stream()
                                 .filter(result -> result.status() == Status.UNKNOWN)
                                 .count())
-                + (redrawn == 0 ? "" : "; " + redrawn + " drawn again to avoid repeated findings");
+                + (redrawn == 0
+                        ? ""
+                        : "; " + redrawn + " drawn again to avoid repeated findings or unsupported faults");
     }
 
     /**

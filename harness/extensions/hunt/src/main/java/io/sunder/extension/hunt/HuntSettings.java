@@ -8,6 +8,7 @@ import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.RunStore;
+import io.sunder.harness.campaign.runs.TestedBuild;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.plan.RunSettings;
@@ -130,6 +131,15 @@ public record HuntSettings(
         return base.isEmpty()
                 && !runtime().mayUseImages()
                 && Target.parse(target).jvm().isPresent();
+    }
+
+    /** Returns whether a program under test, such as an application, can change although {@link #identity} does not. */
+    boolean mayChangeUnnoticed() {
+        return runtime().mayUseImages()
+                || !base.map(TestedBuild::of)
+                        .orElseGet(() -> TestedBuild.of(Target.parse(target)))
+                        .unidentified()
+                        .isEmpty();
     }
 
     /** Returns what must not change when the hunt resumes. */

@@ -8,6 +8,7 @@ import io.sunder.extension.hunt.template.ScenarioTemplates;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.link.LinkFault;
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.Condition;
@@ -37,12 +38,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.apache.kafka.common.config.TopicConfig;
 
 /**
  * Episodes that keep the cluster, the topics and the workload of a scenario, and replace its faults. Sequences of
  * faults run concurrently: on the cluster, on the instances of an application, and on simulated threads. Within a
  * sequence, a fault waits for the heal of the previous one. Kills at requests come last, because a killed member stalls
  * its group until its session expires.
+ *
+ * <p>An episode has the requirements of the scenario, so a loss that its settings permit is a violation. An episode
+ * drops the default requirement only if a fault of {@code --fault} replaces those settings.
  */
 final class ScenarioEpisodes implements Episodes {
     private static final int MIN_DURATION_MS = 500;
@@ -57,6 +62,9 @@ final class ScenarioEpisodes implements Episodes {
 
     private static final Duration LOAD_AFTER_LAST_HEAL = Duration.ofSeconds(2);
     private static final Set<String> TRANSACTION_APIS = Set.of("TxnOffsetCommit", "EndTxn");
+
+    private static final Set<String> DURABILITY_SETTINGS =
+            Set.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG);
 
     private final Scenario base;
     private final Set<String> required;
@@ -234,6 +242,12 @@ final class ScenarioEpisodes implements Episodes {
                     .add(steps(template, fault.seed()), fault);
         }
         Duration limit = Collections.max(List.of(cluster.latestEnd, instances.latestEnd, threads.latestEnd));
+        List<FaultSpec> faults = Stream.of(cluster, instances, threads)
+                .flatMap(sequence -> sequence.faults.stream())
+                .toList();
+        boolean replacesSettings = faults.stream()
+                .flatMap(fault -> fault.effects().details(PossibleEffects.Settings.class))
+                .anyMatch(change -> !Collections.disjoint(change.values().keySet(), DURABILITY_SETTINGS));
         Scenario episode = new Scenario(
                 Hunt.NAME,
                 "An episode of the scenario " + base.name() + ".",
@@ -243,10 +257,8 @@ final class ScenarioEpisodes implements Episodes {
                 base.workload(),
                 base.limits().endingAfterLastHeal(LOAD_AFTER_LAST_HEAL),
                 seed,
-                base.requirements().and(Requirements.CONTRACT),
-                Schedule.of(Stream.of(cluster, instances, threads)
-                        .flatMap(sequence -> sequence.faults.stream())
-                        .toList()),
+                replacesSettings ? base.requirements().and(Requirements.CONTRACT) : base.requirements(),
+                Schedule.of(faults),
                 Optional.empty(),
                 ExpectedVerdict.VALID);
         return episode.withTimeLimit(limit);

@@ -12,6 +12,9 @@ import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.SyntheticRun;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.RunResult;
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import java.nio.file.Path;
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the verdict of an episode means to a hunt: its result, and the causes of its findings. */
@@ -38,6 +42,36 @@ class DiagnosisTest {
         RunResult changed = new RunResult(
                 run.directory(), withUnknown(run.verdict(), kinds), run.violations(), List.of(), Optional.empty());
         return EpisodeExecutor.summarize(new RunKey("hunt", 1), changed, Baseline.kafka());
+    }
+
+    /** The only member of the ISR loses its disk. Only with a minimum ISR of 1 are the settings to blame. */
+    @ParameterizedTest
+    @CsvSource({"min-insync-replicas=1, INVALID", "min-insync-replicas=2 eligible-leader-replicas=false, VALID"})
+    void aLossIsOnlyReportedIfNoSettingWouldHaveSurvivedTheFault(String settings, Verdict.Outcome outcome) {
+        Path history = HistoryText.write(folder, """
+                header %s
+                node: 1 started
+                node: 2 started
+                controller: a 1 epoch=0 isr=1,2,3
+                1: send a 10 @ 0
+                controller: a 1 epoch=0 isr=1
+                nemesis: wipe f begin 1
+                nemesis: wipe f witness done
+                nemesis: wipe f end 1
+                controller: a -1 epoch=1 isr=1
+                controller: a 1 epoch=2 isr=1
+                observer: a 1 leo=0 hw=0 epoch=2 leader
+                9: end a=0
+                9: assign-beginning a
+                9: read a
+                """.formatted(settings));
+        CheckedHistory strict = HistoryCheck.examine(history);
+
+        Verdict verdict = EpisodeExecutor.excusingFaults(strict, history).verdict();
+
+        assertThat(strict.verdict().outcome()).isEqualTo(Verdict.Outcome.INVALID);
+        assertThat(verdict.outcome()).isEqualTo(outcome);
+        assertThat(verdict.guarantees().records().lost()).isEqualTo(1);
     }
 
     private RunResult withoutViolation() {

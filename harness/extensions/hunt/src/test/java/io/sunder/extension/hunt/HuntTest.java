@@ -14,6 +14,7 @@ import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunExecutor;
 import io.sunder.harness.campaign.runs.RunFindings;
+import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignReport;
@@ -169,7 +170,7 @@ class HuntTest {
     }
 
     @Test
-    void anUnsupportedEpisodeLeavesNoResultAndAVacuousOneIsUnknown() throws Exception {
+    void anUnsupportedEpisodeHasNoVerdictLikeAVacuousOne() throws Exception {
         CampaignReport report = hunt.run(6, scenario -> {
             if (scenario.seed() < 5) {
                 throw new ScenarioException("hunt", 0, 0, "the target has no transactions");
@@ -177,8 +178,61 @@ class HuntTest {
             return scenario.seed() == 5 ? example("vacuous-fault") : VALID;
         });
 
-        assertThat(report.results()).map(result -> result.key().seed()).containsExactly(5L, 6L);
-        assertThat(report.results()).map(RunSummary::result).containsExactly(Result.UNKNOWN, Result.PASSED);
+        assertThat(report.results().subList(0, 5)).map(RunSummary::result).containsOnly(Result.UNKNOWN);
+        assertThat(report.decision().sentence()).contains("1 of 6 episodes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"simulation, PASSED", "docker, UNKNOWN"})
+    void earlierEpisodesCountTowardsTheMinimumUnlessTheBuildMayHaveChanged(String runtime, Result resumed)
+            throws Exception {
+        hunt.runtime = Runtimes.named(runtime);
+        hunt.budget = FakeHunt.RUN_TIME.multipliedBy(HuntReport.MIN_EPISODES - 1);
+        assertThat(hunt.run(scenario -> VALID).decision().result()).isEqualTo(Result.UNKNOWN);
+
+        hunt.budget = FakeHunt.RUN_TIME;
+        assertThat(hunt.run(scenario -> VALID).decision().result()).isEqualTo(resumed);
+    }
+
+    @Test
+    void aTargetThatLacksManyFaultsGetsEpisodesWithTheOthers() throws Exception {
+        hunt.target = "tansu";
+        hunt.runtime = Runtimes.named("process");
+
+        assertThat(hunt.run(25, scenario -> VALID).results())
+                .map(RunSummary::status)
+                .containsOnly(Status.VALID);
+    }
+
+    @Test
+    void aFaultOfTheUserMustOccurInAnEpisodeWithAVerdict() throws Exception {
+        hunt.faults = List.of("delay: {from: $A, to: $B, latency: 777ms}");
+        hunt.budget = FakeHunt.RUN_TIME.multipliedBy(40);
+
+        CampaignReport report = hunt.run(
+                scenario -> ScenarioWriter.text(scenario).contains("777ms") ? example("vacuous-fault") : VALID);
+        assertThat(report.shortfalls()).anyMatch(reason -> reason.contains("--fault number 1"));
+
+        assertThat(hunt.run(scenario -> VALID).shortfalls()).isEmpty();
+    }
+
+    @Test
+    void aLossThatOnlyShrinkingShowsIsKeptAsAResultOfItsOwn() throws Exception {
+        Outcome loss = example("lost-write");
+
+        CampaignReport report = hunt.run(
+                2,
+                scenario -> hunt.episodes.contains(scenario) && scenario.seed() == 2
+                        ? VALID
+                        : hasF2(scenario) ? DUPLICATE : loss);
+
+        List<RunSummary> added = report.results().stream()
+                .filter(result -> result.key().scenario().equals(RunKey.HUNT_RERUN))
+                .toList();
+        assertThat(added).singleElement().matches(RunSummary::hasCertainlyFailed);
+        assertThat(added.get(0).violations()).containsKey("lost-write");
+        assertThat(added.get(0).directory().orElseThrow().history()).exists();
+        assertThat(report.findings().lines()).anyMatch(line -> line.contains("lost-write in 1 run"));
     }
 
     @ParameterizedTest
@@ -305,9 +359,9 @@ class HuntTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, UNKNOWN", "4, PASSED"})
+    @CsvSource({"11, UNKNOWN", "12, PASSED"})
     void aHuntPassesOnlyIfItHasUsedItsBudget(int lastEpisode, Result result) throws Exception {
-        hunt.budget = FakeHunt.RUN_TIME.multipliedBy(4);
+        hunt.budget = FakeHunt.RUN_TIME.multipliedBy(12);
 
         assertThat(hunt.run(lastEpisode, scenario -> VALID).decision().result()).isEqualTo(result);
         assertThat(ShardFile.read(folder).orElseThrow().ended().isPresent()).isEqualTo(result == Result.PASSED);

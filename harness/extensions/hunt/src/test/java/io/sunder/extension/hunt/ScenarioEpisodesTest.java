@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.extension.hunt.feature.FeatureChoice;
+import io.sunder.extension.hunt.feature.FeatureSet;
 import io.sunder.extension.hunt.template.ScenarioTemplates;
 import io.sunder.extension.simulation.fault.PreemptFault;
 import io.sunder.harness.campaign.baseline.Baseline;
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ScenarioEpisodesTest {
@@ -87,11 +89,29 @@ class ScenarioEpisodesTest {
     }
 
     @Test
-    void anEpisodeDropsTheDefaultRequirementsAndKeepsTheWrittenOnes() {
-        assertThat(episodes(GROUP + "require: order"))
-                .allMatch(episode -> episode.requirements().written().equals(List.of("contract", "order")));
-        assertThat(episodes(GROUP + "require: [durability]"))
-                .allMatch(episode -> episode.requirements().written().equals(List.of("contract", "durability")));
+    void anEpisodeKeepsTheRequirementsOfItsScenario() {
+        for (String require : List.of("", "require: order", "require: contract")) {
+            assertThat(episodes(GROUP + require))
+                    .map(Scenario::requirements)
+                    .containsOnly(ScenarioFile.parse("base", GROUP + require).requirements());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            config: {topic: $T, set: {unclean.leader.election.enable: true}} | true
+            config: {topic: $T, set: {flush.messages: 1}}                    | false
+            wipe: leader($P)                                                 | false
+            """)
+    void onlyAFaultThatReplacesTheSettingsRemovesTheDefaultRequirement(String fault, boolean removes) {
+        customFaults = List.of(fault);
+        Episodes episodes = Episodes.of(settings("name: plain\nrequire: order"));
+        EpisodePlan plan = new EpisodePlan(
+                new FeatureSet(List.of()),
+                List.of(new EpisodePlan.PlannedFault(0, 1_000, new CustomFault(fault).name(), 1)));
+
+        assertThat(episodes.scenario(plan, 1).requirements().written())
+                .isEqualTo(removes ? List.of("contract", "order") : List.of("order"));
     }
 
     private static Stream<String> awaitedApis(Stream<FaultSpec> faults) {

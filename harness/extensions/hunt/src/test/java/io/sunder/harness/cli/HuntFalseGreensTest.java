@@ -50,12 +50,12 @@ class HuntFalseGreensTest {
 
     @Test
     void aMergedHuntNeedsEveryResultThatItHadWhenItEnded() throws IOException {
-        hunted(3);
-        pass("h", "hunt", 1, 2);
+        hunted(11);
+        pass("h", "hunt", LongStream.rangeClosed(1, 10).toArray());
         sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "unfinished: 1/1");
         assertThat(directory.resolve("m/junit.xml")).content().contains("errors=\"1\"", "completeness");
 
-        pass("h", "hunt", 3);
+        pass("h", "hunt", 11);
         sunder("merge ~h --folder ~m").expect(ExitCode.VALID);
         Files.delete(directory.resolve("h/results.jsonl"));
         sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "unfinished: 1/1");
@@ -73,11 +73,20 @@ class HuntFalseGreensTest {
     @ParameterizedTest
     @CsvSource({"1, 0", "2, 2"})
     void aHuntNeedsAVerdictInNineTenthsOfItsEpisodes(int vacuous, int exitCode) throws IOException {
-        hunted(9 + vacuous);
+        hunted(10 + vacuous);
         for (int i = 1; i <= vacuous; i++) {
-            new ResultFile(directory.resolve("h")).add(Results.inconclusive("hunt", 9 + i, Status.UNKNOWN));
+            new ResultFile(directory.resolve("h")).add(Results.inconclusive("hunt", 10 + i, Status.UNKNOWN));
         }
-        pass("h", "hunt", LongStream.rangeClosed(1, 9).toArray());
+        pass("h", "hunt", LongStream.rangeClosed(1, 10).toArray());
+        sunder("merge ~h --folder ~m").expect(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2", "9, 2", "10, 0"})
+    void aHuntNeedsTenEpisodes(int episodes, int exitCode) {
+        hunted(episodes);
+        pass("h", "hunt", LongStream.rangeClosed(1, episodes).toArray());
+
         sunder("merge ~h --folder ~m").expect(exitCode);
     }
 
@@ -92,14 +101,14 @@ class HuntFalseGreensTest {
 
     @Test
     void anEpisodeWithoutAVerdictCountsOnlyIfItsClusterDidNotRecover() throws IOException {
-        hunted(10);
-        pass("h", "hunt", LongStream.rangeClosed(1, 9).toArray());
-        new ResultFile(directory.resolve("h")).add(Results.inconclusive("hunt", 10, Status.UNKNOWN));
-        sunder("merge ~h --folder ~m").expect(ExitCode.VALID, "9 of 10 episodes");
+        hunted(11);
+        pass("h", "hunt", LongStream.rangeClosed(1, 10).toArray());
+        new ResultFile(directory.resolve("h")).add(Results.inconclusive("hunt", 11, Status.UNKNOWN));
+        sunder("merge ~h --folder ~m").expect(ExitCode.VALID, "10 of 11 episodes");
         assertThat(directory.resolve("m/junit.xml")).content().contains("errors=\"0\"");
 
-        stall(10, "OddException");
-        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "episode 10 found no-recovery");
+        stall(11, "OddException");
+        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "episode 11 found no-recovery");
     }
 
     @Test

@@ -24,7 +24,10 @@ class MergedHuntTest {
     void aHuntIsCompleteOnlyIfAllItsShardsHaveEnded() throws IOException {
         for (int number = 1; number <= 2; number++) {
             sunder("hunt --runtime process --budget 0s --folder ~" + number + " --shard " + number + "/2");
-            new ResultFile(folder.resolve(Integer.toString(number))).add(Results.valid("hunt", number));
+            // Neither shard has enough episodes by itself.
+            for (int episode = number; episode <= 10; episode += 2) {
+                new ResultFile(folder.resolve(Integer.toString(number))).add(Results.valid("hunt", episode));
+            }
         }
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 --folder ~all"));
         assertEquals(ExitCode.VALID, sunder("merge ~1 ~2 --folder ~all"));
