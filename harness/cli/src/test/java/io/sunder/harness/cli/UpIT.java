@@ -21,6 +21,8 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code sunder up} and {@code sunder fault} as separate processes. */
 class UpIT {
@@ -77,6 +79,18 @@ class UpIT {
         assertThat(ProcessIdentity.of(Long.parseLong(
                         Files.readString(folder.resolve("orphan")).strip())))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 2", "trace-limit-mb: 0, 2", "allow-missing-evidence: true, 0"})
+    @Tag("integration")
+    void aCommandWithoutACheckedWritePassesOnlyWithAWaiver(String setting, int exitCode)
+            throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("s.yaml"), "target: target-broker\nbrokers: 1\n" + setting);
+
+        Ended up = SunderProcess.run(folder, LIMIT, "up", "s.yaml", SunderProcess.LIGHT, "--", "true");
+
+        assertEquals(exitCode, up.exitCode(), up.output());
     }
 
     @Test

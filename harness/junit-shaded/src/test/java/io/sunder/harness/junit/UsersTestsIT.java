@@ -7,10 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -156,7 +152,7 @@ class UsersTestsIT {
     void aTestFailsIfItsClientsNeverWrote() {
         String message = failureOf(engine(ForgetsToConnect.class).execute()).getMessage();
 
-        assertTrue(message.contains("the test has clientTopics, but no client"), message);
+        assertTrue(message.contains("the test has clientTopics, but no acknowledged write"), message);
     }
 
     @SunderTest(target = "target-broker", brokers = 1, clientTopics = "payments")
@@ -168,19 +164,11 @@ class UsersTestsIT {
     }
 
     @Test
-    @ResourceLock(Resources.SYSTEM_ERR)
-    void aTestOnASharedClusterWarnsIfItsClientsNeverWrote() {
-        PrintStream original = System.err;
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
-        try {
-            engine(SharesAndForgets.class).execute().testEvents().assertStatistics(all -> all.succeeded(1));
-        } finally {
-            System.setErr(original);
-        }
+    void aClassWithASharedClusterFailsIfItsClientsNeverWrote() {
+        EngineExecutionResults results = engine(SharesAndForgets.class).execute();
 
-        String text = printed.toString(StandardCharsets.UTF_8);
-        assertTrue(text.contains("sunder: warning: runs(Run)"), text);
+        results.testEvents().assertStatistics(all -> all.succeeded(1));
+        results.containerEvents().assertStatistics(all -> all.failed(1));
     }
 
     @SunderTest(target = "target-broker", brokers = 1, clientTopics = "payments")

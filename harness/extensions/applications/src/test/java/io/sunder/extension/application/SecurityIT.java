@@ -87,7 +87,7 @@ class SecurityIT {
     @Test
     void theBrokersRejectAWrongPassword() throws Exception {
         String output = run(
-                ExitCode.VALID,
+                ExitCode.UNKNOWN,
                 "security: {tls: clients, sasl: plain}\nbrokers: 1\ntopics: [{name: in, replication-factor: 1}]\n",
                 "up",
                 "s.yaml",
@@ -100,6 +100,7 @@ class SecurityIT {
                 System.getProperty("java.class.path"));
 
         assertThat(output).contains("SaslAuthenticationException");
+        assertThat(SavedVerdict.latest(folder.resolve("store")).unknownKinds()).containsExactly("clients-not-checked");
     }
 
     private String run(int exitCode, String scenario, String... arguments) throws IOException, InterruptedException {
