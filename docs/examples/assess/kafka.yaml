@@ -22,6 +22,13 @@ spec:
   replicas: 3
   roles: [controller, broker]
   storage: {type: persistent-claim, size: 100Gi}
+  template:
+    pod:
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector: {matchLabels: {strimzi.io/cluster: shop, strimzi.io/pool-name: nodes}}
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic

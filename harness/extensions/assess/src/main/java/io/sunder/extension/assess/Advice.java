@@ -2,7 +2,6 @@ package io.sunder.extension.assess;
 
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,13 +13,12 @@ record Advice(Harm harm, FailureRun before, List<Remedy> remedies, FailureRun af
 
     /**
      * Returns the harms for which remedies should be tried: the worst harm of each run with a severe one, and each
-     * lesser harm in the run where it is greatest. Power losses are omitted, because their only remedy is an fsync for
-     * each write, whose cost no run can measure.
+     * lesser harm in the run where it is greatest. A power loss of all brokers is omitted, because its only remedy
+     * is an fsync for each write, whose cost no run can measure.
      */
     static List<Advice> untried(List<FailureRun> rows) {
-        List<FailureRun> curable = rows.stream()
-                .filter(row -> !row.failure().has(Effect.POWER_LOSS))
-                .toList();
+        List<FailureRun> curable =
+                rows.stream().filter(row -> !row.failure().cutsAllPower()).toList();
         List<Advice> all = new ArrayList<>();
         for (FailureRun row : curable) {
             Harm.severeIn(row).ifPresent(harm -> all.add(new Advice(harm, row, List.of(), row)));
@@ -41,6 +39,22 @@ record Advice(Harm harm, FailureRun before, List<Remedy> remedies, FailureRun af
         boolean lucky =
                 harm == Harm.LOSS && after.damage().filter(Damage::wasLucky).isPresent();
         return after.result().status() == Status.VALID && !harm.isIn(after) && !worse && !lucky;
+    }
+
+    /** Returns whether other settings have prevented a loss. A change of the release alone is not one of settings. */
+    boolean preventsLoss() {
+        boolean onlyUpgrades = remedies.size() == 1
+                && !after.trial()
+                        .configuration()
+                        .scenario()
+                        .target()
+                        .equals(before.trial().configuration().scenario().target());
+        return harm == Harm.LOSS && after.damage().isPresent() && !harm.isIn(after) && !onlyUpgrades;
+    }
+
+    /** Returns whether a remedy that might prevent a loss has no result. */
+    boolean leavesLossOpen() {
+        return harm == Harm.LOSS && (after.damage().isEmpty() || nextRemedy().isPresent());
     }
 
     /** Returns the remedy to add next; empty if there is nothing left to cure, or to try. */

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,7 +65,8 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
             paramLabel = "FAILURE",
             split = ",",
             description =
-                    "The failures to survive without a loss or a lasting outage (default: those of one node or disk).")
+                    "The failures to survive without a loss or a lasting outage (default: those of one node or disk, and"
+                            + " those whose loss other settings prevent).")
     private List<String> required = new ArrayList<>();
 
     @Option(
@@ -135,7 +137,8 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
                     choice,
                     seed,
                     jobs.count(choice.orDefault()),
-                    directory);
+                    directory,
+                    Stream.concat(files.stream(), ownFailures.stream()).toList());
             AssessmentReport report = new Assessment(configuration, options, shutdown.runs(), console).run();
             print(report, console);
             return shutdown.exitWith(ExitCode.of(report.decision()));

@@ -49,9 +49,16 @@ public final class Assessment {
      * @param required the names of the failures that must be survived; if empty, those that are required by default
      * @param runtime must name a runtime
      * @param directory receives the scenarios, the runs and the summaries, in place of those of an earlier assessment
+     * @param inputs the user's files, which must not be among those
      */
     public record Options(
-            List<Failure> failures, Set<String> required, RuntimeChoice runtime, long seed, int jobs, Path directory) {}
+            List<Failure> failures,
+            Set<String> required,
+            RuntimeChoice runtime,
+            long seed,
+            int jobs,
+            Path directory,
+            List<Path> inputs) {}
 
     private static final int MAX_NAME_LENGTH = 50;
 
@@ -85,7 +92,7 @@ public final class Assessment {
      * Runs the assessment, and writes its summaries.
      *
      * @throws UsageException if a failure that the user has named is unknown or does not apply, or if the directory is
-     *     in use
+     *     in use or has files of the user's that would be replaced
      */
     public AssessmentReport run() throws InterruptedException {
         List<FailureScenario> applicable = new ArrayList<>();
@@ -103,7 +110,7 @@ public final class Assessment {
         options.failures().stream()
                 .filter(failure -> !failure.standard())
                 .forEach(own -> requireApplicable(own.name(), applicable));
-        DirectoryLock lock = DirectoryLock.acquire(options.directory(), FolderKind.ASSESSMENT, List.of());
+        DirectoryLock lock = DirectoryLock.acquire(options.directory(), FolderKind.ASSESSMENT, options.inputs());
         try (lock) {
             RunStore store = new RunStore(options.directory());
             store.removeAllBut(List.of());

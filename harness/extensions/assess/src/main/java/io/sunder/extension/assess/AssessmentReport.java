@@ -13,7 +13,6 @@ import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Contract;
-import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +25,6 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.lang3.StringUtils;
 
 /** The answer of an {@link Assessment}. The terminal, the JSON, the HTML page and JUnit all show its sentences. */
 public final class AssessmentReport {
@@ -55,28 +53,45 @@ public final class AssessmentReport {
         this.advice = advice;
     }
 
+    /** Unless the user names the failures, one is also required if other settings have prevented its loss. */
     boolean isRequired(FailureRun row) {
         return options.required().isEmpty()
-                ? row.trial().isRequiredByDefault()
+                ? row.trial().isRequiredByDefault() || adviceFor(row).anyMatch(Advice::preventsLoss)
                 : options.required().contains(row.failure().name());
     }
 
+    /** Returns the advice that was tried for a row, or else what should have been. */
+    private Stream<Advice> adviceFor(FailureRun row) {
+        List<Advice> tried =
+                advice.stream().filter(each -> each.before().equals(row)).toList();
+        return (tried.isEmpty() ? Advice.untried(List.of(row)) : tried).stream();
+    }
+
+    private List<Item> items(FailureRun row) {
+        List<Item> items = new ArrayList<>(row.items(isRequired(row)));
+        if (options.required().isEmpty() || isRequired(row)) {
+            row.scenario().remarks().forEach(remark -> remark.item().ifPresent(items::add));
+            if (adviceFor(row).anyMatch(Advice::leavesLossOpen)) {
+                items.add(new Item.Untested(
+                        Harm.LOSS.describe(row) + ", and no run has shown whether a setting prevents that"));
+            }
+        }
+        return items;
+    }
+
     Result result(FailureRun row) {
-        return Decision.of(row.items(isRequired(row))).result();
+        return Decision.of(items(row)).result();
     }
 
     /** Returns the result and the first line. */
     public Decision decision() {
-        List<Item> items = new ArrayList<>();
-        List<String> untested = configuration.notes().stream()
-                .filter(note -> note.kind() == Note.Kind.UNTESTED)
-                .map(note -> StringUtils.substringBefore(note.text(), ";"))
-                .toList();
-        untested.forEach(what -> items.add(new Item.Untested("not assessed: " + what)));
+        List<Item> untested =
+                notes().stream().flatMap(note -> note.item().stream()).toList();
+        List<Item> items = new ArrayList<>(untested);
         // Sorts the rows by their worst harm, so that the first line names a loss rather than an earlier outage.
         rows.stream()
                 .sorted(Comparator.comparing(row -> Harm.worstIn(row).orElse(Harm.DISORDER)))
-                .forEach(row -> items.addAll(row.items(isRequired(row))));
+                .forEach(row -> items.addAll(items(row)));
         long required = rows.stream().filter(this::isRequired).count();
         String survived = counted(required, "required failure") + " survived";
         items.add(
@@ -91,7 +106,7 @@ public final class AssessmentReport {
         clauses.add((passed ? survived : decision.sentence())
                 + (harms.isEmpty() ? "" : ", but " + String.join(", and ", harms)));
         if (!untested.isEmpty() && decision.result() != Result.UNKNOWN) {
-            clauses.add("not assessed: " + untested.get(0));
+            clauses.add(untested.get(0).reason());
         }
         if (configuration.has(Property.DEFAULT_CLIENT)) {
             boolean hasConsumer =
@@ -113,7 +128,7 @@ public final class AssessmentReport {
                 .flatMap(harm -> rows.stream()
                         .filter(harm::isIn)
                         .max(Comparator.<FailureRun, Boolean>comparing(
-                                        row -> !row.failure().has(Effect.POWER_LOSS))
+                                        row -> !row.failure().cutsAllPower())
                                 .thenComparingLong(harm::amountIn))
                         .map(harm::describe)
                         .stream())
@@ -161,7 +176,16 @@ public final class AssessmentReport {
                                 + " eligible.leader.replicas.version in 'kafka-features.sh describe'"
                         : "eligible leader replicas are off, as in a new cluster of this release and metadata version")
                 .map(text -> new Note(Note.Kind.ASSUMED, text));
-        return Stream.concat(features, configuration.notes().stream())
+        // By default, the failure of any one disk must be survived.
+        Stream<Note> quorum = options.required().isEmpty()
+                        && configuration.scenario().cluster().controllers() < Settings.SOUND_COUNT
+                ? Stream.of(new Note(
+                        Note.Kind.UNTESTED,
+                        "the loss of a controller's disk, after which no quorum would be left; use three controllers,"
+                                + " or name the failures that matter with --must-survive"))
+                : Stream.empty();
+        return Stream.of(features, configuration.notes().stream(), quorum)
+                .flatMap(notes -> notes)
                 .sorted(Comparator.comparing(Note::kind))
                 .toList();
     }
@@ -185,9 +209,6 @@ public final class AssessmentReport {
             lines.add("* the settings permit a loss, which this run did not show");
         }
         namesByText.forEach((text, names) -> lines.add(String.join(", ", names) + ": " + text));
-        if (configuration.scenario().cluster().controllers() < Settings.SOUND_COUNT) {
-            lines.add("the loss of a controller's disk was not tested, and no quorum would be left");
-        }
         return lines;
     }
 
@@ -202,10 +223,10 @@ public final class AssessmentReport {
         if (row.hasLastingOutage()) {
             texts.add("a lasting outage");
         }
-        if (row.failure().has(Effect.POWER_LOSS) && Harm.LOSS.isIn(row)) {
+        if (row.failure().cutsAllPower() && Harm.LOSS.isIn(row)) {
             texts.add(FSYNC);
         }
-        texts.addAll(row.scenario().remarks());
+        row.scenario().remarks().forEach(remark -> texts.add(remark.label() + ": " + remark.text()));
         return texts;
     }
 

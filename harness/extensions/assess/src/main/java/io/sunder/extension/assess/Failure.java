@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -169,6 +170,15 @@ public record Failure(Scenario written, boolean standard) {
 
     boolean failsZone() {
         return selectors().anyMatch(Selector.ByRack.class::isInstance);
+    }
+
+    /** Returns whether all brokers lose power, which no setting of acks, replicas or elections survives. */
+    boolean cutsAllPower() {
+        return has(Effect.POWER_LOSS)
+                && IntStream.rangeClosed(1, written.cluster().brokers())
+                        .allMatch(id -> selectors()
+                                .flatMap(node -> node.parts().stream())
+                                .anyMatch(new Selector.ById(id)::equals));
     }
 
     boolean has(Effect effect) {

@@ -47,15 +47,16 @@ record FailureRun(FailureScenario scenario, Path file, RunSummary result, Option
 
     /**
      * Returns what was asked of this failure. Any failure must have been tried. One that is not required may cost what
-     * the settings allow, and may show a known bug of Kafka. A required one must do no {@linkplain Harm#SEVERE severe
-     * harm}, and must not be able to lose records.
+     * the settings allow, and may show a known bug of Kafka that loses nothing. A required one must do no {@linkplain
+     * Harm#SEVERE severe harm}, and must not be able to lose records.
      */
     List<Item> items(boolean required) {
         Optional<Harm> severe = Harm.severeIn(this);
         if (damage.isEmpty()) {
             return List.of(result.hasVerdict() ? new Item.Untested(name() + " was not run") : result.item());
         } else if (!required) {
-            return List.of(result.against(Baseline.kafka()).item());
+            boolean lostByBug = result.guarantees().records().forbidden() > 0;
+            return List.of((lostByBug ? result : result.against(Baseline.kafka())).item());
         } else if (severe.isPresent()) {
             return List.of(new Item.Check(severe.get().describe(this), 1, 1));
         } else if (damage.get().wasLucky()) {

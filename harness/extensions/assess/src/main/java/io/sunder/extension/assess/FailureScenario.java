@@ -1,6 +1,7 @@
 package io.sunder.extension.assess;
 
 import io.sunder.extension.assess.input.Configuration;
+import io.sunder.extension.assess.input.Note;
 import io.sunder.extension.kafka.disk.DataLossFault;
 import io.sunder.extension.kafka.disk.DataLossFault.Scope;
 import io.sunder.extension.simulation.fault.PowerLossFault;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -129,20 +131,30 @@ final class FailureScenario {
     }
 
     /** Returns how the run differs from the configuration or from the failure. */
-    List<String> remarks() {
-        List<String> remarks = new ArrayList<>();
+    List<Note> remarks() {
+        List<Note> remarks = new ArrayList<>();
         if (sparesOnlyMetadataLog()) {
-            remarks.add("the run spares the metadata log; without it, fewer than three controllers lose all topics");
+            remarks.add(
+                    new Note(
+                            Note.Kind.UNTESTED,
+                            "the loss of the metadata log, which the run spares; without it, fewer than three controllers lose all topics"));
         } else if (stopsEphemeralQuorum()) {
             remarks.add(
-                    "the run spares the controllers' disks; with their ephemeral storage, all topics would be lost");
+                    new Note(
+                            Note.Kind.UNTESTED,
+                            "the loss of the controllers' ephemeral disks, which the run spares; it would lose all topics, so give them persistent storage"));
         } else if (emptiesVoter()) {
-            remarks.add("the controllers have their own processes and keep their disks, as a voter must");
+            remarks.add(new Note(
+                    Note.Kind.ASSUMED,
+                    "the controllers have their own processes and keep their disks, as a voter must"));
         } else if (separatesControllers()) {
-            remarks.add("the controllers have their own processes, so that they can elect a leader");
+            remarks.add(new Note(
+                    Note.Kind.ASSUMED, "the controllers have their own processes, so that they can elect a leader"));
         }
         if (!simulated && failure.written().needsSimulation()) {
-            remarks.add("outside a simulation, a power loss removes all records after the last checkpoint");
+            remarks.add(new Note(
+                    Note.Kind.ASSUMED,
+                    "outside a simulation, a power loss removes all records after the last checkpoint"));
         }
         return remarks;
     }
@@ -213,6 +225,13 @@ final class FailureScenario {
 
     /** Returns the YAML of the scenario, under a name and with a seed. */
     String text(String name, long seed) {
+        // The assessment itself decides which failures may lose what the settings allow.
+        return text(scenario ->
+                scenario.requiring(Requirements.CONTRACT).withName(name).withSeed(seed));
+    }
+
+    /** Returns the YAML of the scenario, after a last change. */
+    String text(UnaryOperator<Scenario> change) {
         Scenario written = failure.written();
         Scenario.Limits limits = written.limits()
                 .afterLastHeal()
@@ -229,12 +248,7 @@ final class FailureScenario {
                 .flatMap(this::onStorage)
                 .map(spec -> afterFirstCommit(spec, time))
                 .toList();
-        // The assessment itself decides which failures may lose what the settings allow.
-        Scenario scenario = base.requiring(Requirements.CONTRACT)
-                .withName(name)
-                .withSeed(seed)
-                .withLimits(limits.withTime(time))
-                .withFaults(faults);
+        Scenario scenario = change.apply(base.withLimits(limits.withTime(time)).withFaults(faults));
         Map<String, String> moved = Map.of(
                 written.topics()
                                 .get(

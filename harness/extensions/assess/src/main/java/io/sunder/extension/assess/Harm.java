@@ -62,7 +62,7 @@ enum Harm {
                 : run.hasLastingWriteOutage() ? "writes" : "reads";
         return run.name() + " "
                 + switch (this) {
-                    case LOSS -> "lost " + counted(amount, "acknowledged record");
+                    case LOSS -> "lost " + run.result().guarantees().records().describe(amount);
                     case SKIP -> "made the group skip " + counted(amount, "record");
                     case OUTAGE -> "stopped " + stopped + " for " + Column.seconds(amount);
                     case FAILED_SENDS -> "made " + counted(amount, "send") + " fail";

@@ -71,6 +71,7 @@ final class Remedies {
                         new Remedy("persistent storage", "", List.of(), Configuration::withPersistentStorage)),
                 when(losesData && contract.replicationFactor() < SOUND_COUNT, threeReplicas()),
                 when(contract.acks() != Acks.ALL, producer("acks", "all")),
+                spreadReplicas(),
                 when(lost && contract.uncleanLeaderElection(), dynamic(UNCLEAN, "false")),
                 when(lost && contract.minInsyncReplicas() < 2, dynamic(MIN_ISR, "2")),
                 when(lost && losesData && !contract.eligibleLeaderReplicas(), eligibleLeaders()),
@@ -89,7 +90,6 @@ final class Remedies {
 
     private List<Stream<Remedy>> againstOutage() {
         boolean writes = run.hasLastingWriteOutage();
-        boolean zoneFails = run.trial().zone().isPresent();
         int controllers = zones.controllers().size();
         boolean quorumFails = run.trial()
                 .zone()
@@ -106,18 +106,21 @@ final class Remedies {
                 when(
                         quorumFails && controllers >= SOUND_COUNT && !settings.isCombined(),
                         placement("the controllers spread over three zones", "", Changes::spreadControllers)),
-                when(
-                        zoneFails
-                                && zones.withBrokers() >= SOUND_COUNT
-                                && Racks.of(settings.scenario()).contains(""),
-                        placement("broker.rack on every broker", "", all -> new ZoneLayout(all).withRacks())),
-                when(
-                        zoneFails
-                                && zones.withBrokers() < SOUND_COUNT
-                                && !zones.brokersIn(run.trial().zone().get()).isEmpty(),
-                        placement("brokers in a third zone", Racks.RACK, Changes::spreadBrokers)),
+                spreadReplicas(),
                 when(writes && controllers < SOUND_COUNT, threeControllers()),
                 when(settings.lowest(OFFSETS_REPLICAS) < SOUND_COUNT, threeOffsetReplicas()));
+    }
+
+    /** Returns what keeps most replicas out of the zone that fails, if one with brokers does. */
+    private Stream<Remedy> spreadReplicas() {
+        if (run.trial().zone().map(zones::brokersIn).orElse(List.of()).isEmpty()) {
+            return Stream.empty();
+        } else if (zones.withBrokers() < SOUND_COUNT) {
+            return Stream.of(placement("brokers in three zones", Racks.RACK, Changes::spreadBrokers));
+        }
+        return when(
+                Racks.of(settings.scenario()).contains(""),
+                placement("broker.rack on every broker", "", all -> new ZoneLayout(all).withRacks()));
     }
 
     private static Stream<Remedy> when(boolean mayHelp, Remedy remedy) {

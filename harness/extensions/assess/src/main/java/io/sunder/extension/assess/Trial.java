@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 record Trial(Failure failure, Configuration configuration, boolean namesTopic, Optional<String> zone) {
 
     /** Returns a trial for each kind of topic that the failure concerns, and for each zone that differs. */
-    static List<Trial> all(Failure failure, Configuration configuration) {
+    static List<Trial> all(Failure failure, Configuration read) {
+        Configuration configuration = failure.aimsAt(Weakness.AUTO_COMMIT) ? withAutoCommits(read) : read;
         List<TopicSpec> topics = configuration.scenario().topics();
         List<TopicSpec> subjects = failure.concernsTopics()
                 ? topics
@@ -39,6 +40,15 @@ record Trial(Failure failure, Configuration configuration, boolean namesTopic, O
             }
         }
         return trials;
+    }
+
+    private static Configuration withAutoCommits(Configuration configuration) {
+        Scenario scenario = configuration.scenario();
+        return configuration
+                .autoCommitting()
+                .map(consumer -> configuration.with(
+                        scenario.withWorkload(scenario.workload().with(Workload.CONSUMER, consumer))))
+                .orElse(configuration);
     }
 
     private static Configuration only(TopicSpec topic, Configuration configuration) {

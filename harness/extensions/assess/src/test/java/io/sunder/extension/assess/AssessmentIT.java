@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -105,7 +106,18 @@ class AssessmentIT {
                     List.of(combined("broker.rack=a"), combined("broker.rack=b"), combined("broker.rack=b")),
                     "zone-failure",
                     Harm.OUTAGE,
-                    "brokers in a third zone"),
+                    "brokers in three zones"),
+            new Case(
+                    "all replicas in one zone",
+                    Stream.concat(
+                                    Collections.nCopies(3, "process.roles=broker\nbroker.rack=a\n" + SOUND).stream(),
+                                    Stream.of("a", "b", "c")
+                                            .map(zone ->
+                                                    "process.roles=controller\nbroker.rack=" + zone + "\n" + SOUND))
+                            .toList(),
+                    "zone-failure",
+                    Harm.LOSS,
+                    "brokers in three zones"),
             new Case(
                     "unclean elections with a minimum ISR of 2",
                     List.of(combined("unclean.leader.election.enable=true")),
@@ -167,7 +179,8 @@ class AssessmentIT {
                 RuntimeChoice.NONE.on(Runtimes.forExactReplay()),
                 seed,
                 Runtimes.forExactReplay().parallelism().orElseThrow(),
-                directory.resolve("results"));
+                directory.resolve("results"),
+                files);
         return new Assessment(
                         ConfigurationFiles.read(files, Optional.empty()), options, new OngoingRuns(), Console.silent())
                 .run();
@@ -191,7 +204,9 @@ class AssessmentIT {
     @ParameterizedTest(name = "{0}, seed {1}")
     @MethodSource("weaknesses")
     void aWeaknessShowsAndItsAdviceCuresIt(Case weakness, long seed) throws IOException, InterruptedException {
-        AssessmentReport report = assess(weakness.files, weakness.failure, Set.of(weakness.failure), seed);
+        // A loss that advice removes fails an assessment by default.
+        Set<String> required = weakness.harm == Harm.LOSS ? Set.of() : Set.of(weakness.failure);
+        AssessmentReport report = assess(weakness.files, weakness.failure, required, seed);
         String text = String.join("\n", report.lines());
         System.out.println(
                 weakness + ", seed " + seed + ": " + report.decision().firstLine() + "\n" + text);

@@ -10,6 +10,7 @@ import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Contract.Acks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AssessmentReportTest {
 
-    private static final Configuration CONFIGURATION = Trials.configuration("workload: {name: group}");
+    private static final Configuration CONFIGURATION = Trials.configuration("controllers: 3, workload: {name: group}");
     private static final Failure TRIED = Trials.failure("leader-crash");
     private static final Failure SURVIVED = Trials.failure("rolling-restart");
 
@@ -88,6 +89,7 @@ class AssessmentReportTest {
                 CONFIGURATION.scenario(),
                 Map.of(),
                 Set.of(Configuration.Property.DEFAULT_CLIENT),
+                Optional.empty(),
                 Map.of(),
                 List.of(new Note(Note.Kind.UNTESTED, "acks at app.yaml:3; add the producer's properties")));
 
@@ -96,6 +98,60 @@ class AssessmentReportTest {
         assertThat(report.decision().result()).isEqualTo(result);
         assertThat(report.decision().sentence()).contains("acks at app.yaml:3", "default client");
         assertThat(AssessmentFiles.junit(report)).doesNotContain("failures=\"0\" errors=\"0\"");
+    }
+
+    /** {@code after} is the result of the run with the first remedy. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cut-followers-disk-lost | 4.4.0 | LEADER | valid   | false | FAILED
+            cut-followers-disk-lost | 4.4.0 | LEADER | valid   | true  | PASSED
+            cut-followers-disk-lost | 4.4.0 | LEADER | not run | false | UNKNOWN
+            cut-followers-disk-lost | 4.4.0 | LEADER |         | false | UNKNOWN
+            cut-followers-disk-lost | 4.4.0 | ALL    | valid   | false | FAILED
+            cut-followers-disk-lost | 4.4.0 | ALL    | loss    | false | PASSED
+            cut-followers-disk-lost | 3.9.1 | ALL    | valid   | false | PASSED
+            power-loss              | 4.4.0 | LEADER |         | false | PASSED
+            """)
+    void aLossThatOtherSettingsPreventFailsUnlessTheUserNamesTheFailures(
+            String failure, String release, Acks acks, String after, boolean named, Result result) {
+        Configuration configuration = Trials.configuration("controllers: 3, target: 'kafka:" + release + "'");
+        Trial trial = Trials.all(failure, configuration).get(0);
+        Contract contract = Contract.strictest().withAcks(acks).withEligibleLeaderReplicas(false);
+        FailureRun row = Trials.harmed(trial, Harm.LOSS, 5, contract);
+        List<Advice> advice = after == null ? List.of() : List.of(advised(row, after));
+        Assessment.Options options = options(named ? Set.of(SURVIVED.name()) : Set.of());
+
+        AssessmentReport report = new AssessmentReport(
+                configuration, options, List.of(row, run(SURVIVED, "valid", false)), Map.of(), advice);
+
+        assertThat(report.decision().result()).isEqualTo(result);
+        assertThat(report.result(row)).isEqualTo(result);
+    }
+
+    private static Advice advised(FailureRun row, String result) {
+        Advice untried = Advice.untried(List.of(row)).get(0);
+        Remedy remedy = untried.nextRemedy().orElseThrow();
+        Trial changed = row.trial().on(remedy.change().apply(row.trial().configuration()));
+        FailureRun after = run(row.failure(), result, false);
+        return untried.with(
+                remedy,
+                new FailureRun(new FailureScenario(changed, true), after.file(), after.result(), after.damage()));
+    }
+
+    @Test
+    void aQuorumThatNoRunDestroysDoesNotPassByDefault() {
+        Configuration single = Trials.configuration("controllers: 1");
+        Configuration ephemeral = Trials.configuration("controllers: 3", Configuration.Property.EPHEMERAL_CONTROLLERS);
+        FailureRun survived = run(SURVIVED, "valid", false);
+        FailureRun spared =
+                Trials.harmed(Trials.all("all-nodes-crash", ephemeral).get(0), Harm.LOSS, 0, Contract.strictest());
+
+        assertThat(List.of(report(single, Set.of(), survived), report(ephemeral, Set.of(), survived, spared)))
+                .allMatch(report -> report.decision().result() == Result.UNKNOWN);
+        assertThat(List.of(
+                        report(single, Set.of(SURVIVED.name()), survived),
+                        report(ephemeral, Set.of(SURVIVED.name()), survived, spared)))
+                .allMatch(report -> report.decision().result() == Result.PASSED);
     }
 
     private static FailureRun run(Failure failure, String kind, boolean permitted) {
@@ -121,8 +177,11 @@ class AssessmentReportTest {
     }
 
     private static AssessmentReport report(Configuration configuration, Set<String> required, FailureRun... rows) {
-        Assessment.Options options =
-                new Assessment.Options(Failure.bundled(), required, RuntimeChoice.NONE, 1, 1, Path.of("results"));
-        return new AssessmentReport(configuration, options, List.of(rows), Map.of(), List.of());
+        return new AssessmentReport(configuration, options(required), List.of(rows), Map.of(), List.of());
+    }
+
+    private static Assessment.Options options(Set<String> required) {
+        return new Assessment.Options(
+                Failure.bundled(), required, RuntimeChoice.NONE, 1, 1, Path.of("results"), List.of());
     }
 }

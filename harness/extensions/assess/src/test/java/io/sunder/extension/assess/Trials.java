@@ -30,6 +30,7 @@ final class Trials {
                 ScenarioFile.parse("a", "{name: a, " + cluster + "}"),
                 Map.of(),
                 Set.of(properties),
+                Optional.empty(),
                 Map.of(),
                 List.of());
     }

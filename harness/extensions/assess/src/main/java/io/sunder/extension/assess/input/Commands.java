@@ -62,6 +62,10 @@ final class Commands {
                     && arguments(statement, "--topic").findAny().isPresent()) {
                 readTopic(statement);
             } else {
+                if (TopicCreation.isIn(statement.value())) {
+                    deployment.notes.untested(
+                            TopicCreation.unread("a command of " + container.name(), container.origin()));
+                }
                 Map<String, DeclaredSetting> options = options(statement);
                 if (node.isPresent() || statement.value().contains("--add-config")) {
                     options.forEach((name, value) -> noteChange(name, value, node.orElse(Map.of())));

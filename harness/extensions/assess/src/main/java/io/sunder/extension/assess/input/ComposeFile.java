@@ -1,5 +1,6 @@
 package io.sunder.extension.assess.input;
 
+import io.sunder.extension.assess.input.ContainerReader.Lifetime;
 import io.sunder.extension.assess.input.DeclaredCluster.Node;
 import io.sunder.harness.io.yaml.YamlValue;
 import java.nio.file.Files;
@@ -113,7 +114,7 @@ final class ComposeFile {
                 .map(count -> count.count("replicas"))
                 .orElse(1);
         new ContainerReader(container, deployment)
-                .read(oneOffJob)
+                .read(oneOffJob ? Lifetime.JOB : Lifetime.SERVICE)
                 .ifPresent(node -> addNodes(node, replicas, DeclaredSetting.at(service)));
     }
 

@@ -4,6 +4,7 @@ import io.sunder.harness.scenario.Scenario;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -12,6 +13,7 @@ import java.util.Set;
  * @param scenario has one topic of each kind, no faults, no secrets, and nothing that needs a privilege
  * @param zones by its id in the scenario, the zone in which each node runs; empty if the files have no zones. Kafka
  *     places replicas by zone only if the brokers also have {@code broker.rack}
+ * @param autoCommitting the settings of a consumer that commits automatically, which need not be that of the scenario
  * @param origins by the name of a setting, the first place that sets it, such as {@code producer.properties:4}
  * @param notes how the scenario differs from the files
  */
@@ -19,6 +21,7 @@ public record Configuration(
         Scenario scenario,
         Map<Integer, String> zones,
         Set<Property> properties,
+        Optional<Map<String, String>> autoCommitting,
         Map<String, String> origins,
         List<Note> notes) {
 
@@ -50,18 +53,18 @@ public record Configuration(
 
     /** Returns a copy with another scenario. */
     public Configuration with(Scenario changed) {
-        return new Configuration(changed, zones, properties, origins, notes);
+        return new Configuration(changed, zones, properties, autoCommitting, origins, notes);
     }
 
     /** Returns a copy whose nodes are in other zones. */
     public Configuration withZones(Map<Integer, String> changed) {
-        return new Configuration(scenario, changed, properties, origins, notes);
+        return new Configuration(scenario, changed, properties, autoCommitting, origins, notes);
     }
 
     /** Returns a copy whose nodes keep their disks. */
     public Configuration withPersistentStorage() {
         Set<Property> others = new HashSet<>(properties);
         others.removeAll(Set.of(Property.EPHEMERAL_BROKERS, Property.EPHEMERAL_CONTROLLERS));
-        return new Configuration(scenario, zones, others, origins, notes);
+        return new Configuration(scenario, zones, others, autoCommitting, origins, notes);
     }
 }

@@ -2,6 +2,7 @@ package io.sunder.extension.assess.input;
 
 import io.sunder.extension.assess.input.DeclaredCluster.Node;
 import io.sunder.harness.broker.Topology;
+import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.fault.nemesis.Schedule;
@@ -16,6 +17,7 @@ import io.sunder.histories.history.Requirements;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -144,7 +146,17 @@ public final class ConfigurationFiles {
         if (!scenario.equals(written)) {
             notes.ignored("faults, require, contract, expect", "the scenario gives only the configuration");
         }
-        return new Configuration(scenario, zonesOf(scenario, notes), Set.of(), Map.of(), notes.list());
+        Map<String, DeclaredSetting> ofNodes = declared(scenario.cluster().properties(), file);
+        scenario.topics().forEach(topic -> Retention.note(declared(topic.config(), file), ofNodes, notes));
+        return new Configuration(
+                scenario, zonesOf(scenario, notes), Set.of(), Optional.empty(), Map.of(), notes.list());
+    }
+
+    private static Map<String, DeclaredSetting> declared(Map<String, String> values, Path file) {
+        Map<String, DeclaredSetting> settings = new HashMap<>();
+        values.forEach(
+                (key, value) -> settings.put(ClusterSpec.name(key), new DeclaredSetting(value, file.toString())));
+        return settings;
     }
 
     private static Map<Integer, String> zonesOf(Scenario scenario, Notes notes) {

@@ -40,12 +40,17 @@ final class ContainerReader {
         this.commands = new Commands(container, deployment);
     }
 
-    /**
-     * Returns the node that the container runs, or else adds its clients. Adds the topics that it creates.
-     *
-     * @param oneOffJob whether it ends before the cluster is used; a job may share all the variables of a node
-     */
-    Optional<Node> read(boolean oneOffJob) {
+    /** When a container runs. */
+    enum Lifetime {
+        SERVICE,
+        /** It ends before the cluster is used. It may share all the variables of a node. */
+        JOB,
+        /** It only stands for files that no container uses. */
+        NONE
+    }
+
+    /** Returns the node that the container runs, or else adds its clients. Adds the topics that it creates. */
+    Optional<Node> read(Lifetime lifetime) {
         Optional<InputText> file = container.files().stream()
                 .filter(ContainerReader::configuresNode)
                 .max(Comparator.<InputText, Boolean>comparing(
@@ -67,7 +72,7 @@ final class ContainerReader {
                 || (settings.containsKey("zookeeper.connect") && settings.containsKey("advertised.listeners"));
         List<InputText> others = new ArrayList<>(container.files());
         others.removeIf(text -> likeNode && configuresNode(text));
-        if (likeNode && !oneOffJob) {
+        if (likeNode && lifetime == Lifetime.SERVICE) {
             file.filter(text -> container.files().size() - others.size() > 1
                             && !container.command().value().contains(text.name()))
                     .ifPresent(text -> deployment.notes.untested("the other properties of the node at "
@@ -81,7 +86,12 @@ final class ContainerReader {
         }
         deployment.notes.ignored(container.name(), "services that are not nodes of Kafka");
         if (!SettingName.isOfTool(container.image().value().replaceFirst(".*/", ""))) {
+            long found = deployment.topics.size() + deployment.notes.countUntested();
             readApplication(others, likeNode ? Map.of() : container.environment());
+            if (found == deployment.topics.size() + deployment.notes.countUntested()
+                    && TopicCreation.isPossibleIn(container, lifetime == Lifetime.JOB && !likeNode, commands)) {
+                deployment.notes.untested(TopicCreation.unread(container.name(), container.origin()));
+            }
         }
         return Optional.empty();
     }
@@ -117,8 +127,10 @@ final class ContainerReader {
         container.environment().keySet().stream()
                 .filter(variable -> variable.matches("KAFKA_\\w+")
                         && image.settingOf(variable).isEmpty())
-                .forEach(variable ->
-                        deployment.notes.ignored(variable, "variables without the image's prefix KAFKA_CFG_"));
+                .forEach(variable -> {
+                    deployment.notes.ignored(variable, "variables without the image's prefix KAFKA_CFG_");
+                    SettingFilter.noteIfDeciding(variable, container.origin(), deployment.notes);
+                });
         (hasFile ? Map.<String, String>of() : image.defaults(configured)).forEach((key, value) -> {
             if (settings.putIfAbsent(
                             key, new DeclaredSetting(value, container.image().origin()))

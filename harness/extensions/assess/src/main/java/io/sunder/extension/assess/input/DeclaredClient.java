@@ -41,6 +41,17 @@ record DeclaredClient(Map<String, DeclaredSetting> settings, boolean transaction
         return weakest;
     }
 
+    /**
+     * Returns the consumer whose automatic commits skip records soonest, if any has them. With the protocol {@code
+     * consumer}, the client commits in the background.
+     */
+    static Optional<DeclaredClient> autoCommitting(List<DeclaredClient> consumers) {
+        return consumers.stream()
+                .filter(consumer -> ClientDefaults.autoCommits(consumer.values()))
+                .max(Comparator.comparing(consumer ->
+                        "consumer".equalsIgnoreCase(consumer.values().get("group.protocol"))));
+    }
+
     Map<String, String> values() {
         return SettingFilter.values(settings);
     }

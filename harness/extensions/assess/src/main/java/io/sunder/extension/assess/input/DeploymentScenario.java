@@ -79,6 +79,15 @@ final class DeploymentScenario {
     Configuration configuration(Optional<String> target) {
         DeclaredClient producer = DeclaredClient.weakest(deployment.producers, "producer", notes);
         DeclaredClient consumer = DeclaredClient.weakest(deployment.consumers, "consumer", notes);
+        Optional<DeclaredClient> autoCommitting = DeclaredClient.autoCommitting(deployment.consumers);
+        autoCommitting.ifPresent(client -> {
+            client.requireConsumer();
+            client.settings().forEach((name, value) -> {
+                if (name.equals(Risk.AUTO_COMMIT.setting)) {
+                    origins.put(name, value.origin());
+                }
+            });
+        });
         Set<Property> facts = storage();
         facts.addAll(clients(producer, consumer));
         List<TopicSpec> topics = topics();
@@ -93,7 +102,11 @@ final class DeploymentScenario {
         if (combined) {
             properties.put("process.roles", "broker,controller");
         }
-        noteUntested(producer, consumer, topics);
+        noteUntested(
+                Stream.concat(Stream.of(producer, consumer), autoCommitting.stream())
+                        .toList(),
+                topics);
+        noteShortRetention();
         Scenario empty = ScenarioFile.parse("configuration", EMPTY);
         Scenario scenario = empty.withTarget(target.orElseGet(() -> Releases.target(deployment.versions, notes)))
                 .withCluster(withMetadataVersion(empty.cluster())
@@ -107,7 +120,8 @@ final class DeploymentScenario {
                         .with(Workload.CONSUMER, consumer.values()));
         notes.scaled("one partition and " + SENDS_PER_SECOND_AND_TOPIC
                 + " sends per second for each topic; one producer, one consumer, and one partition of offsets");
-        return new Configuration(scenario, zonesOf(nodes), facts, origins, notes.list());
+        return new Configuration(
+                scenario, zonesOf(nodes), facts, autoCommitting.map(DeclaredClient::values), origins, notes.list());
     }
 
     private Set<Property> storage() {
@@ -151,14 +165,17 @@ final class DeploymentScenario {
     }
 
     /** Notes each mention of a setting whose value is weaker than that of every tested client and topic. */
-    private void noteUntested(DeclaredClient producer, DeclaredClient consumer, List<TopicSpec> topics) {
+    private void noteUntested(List<DeclaredClient> clients, List<TopicSpec> topics) {
         deployment.mentions.forEach((risk, values) -> {
             long tested = risk.isOfTopics()
                     ? topics.stream()
                             .mapToLong(topic -> weakness(risk, topic))
                             .max()
                             .orElse(0)
-                    : Math.max(producer.weakness(risk), consumer.weakness(risk));
+                    : clients.stream()
+                            .mapToLong(client -> client.weakness(risk))
+                            .max()
+                            .orElse(0);
             for (DeclaredSetting value : values) {
                 long weakness = risk.weakness(value.value());
                 String remedy = risk.isOfTopics()
@@ -170,6 +187,22 @@ final class DeploymentScenario {
                 }
             }
         });
+    }
+
+    private void noteShortRetention() {
+        List<Map<String, DeclaredSetting>> configs = declaredTopics().isEmpty()
+                ? List.of(Map.of())
+                : declaredTopics().stream().map(Topic::config).toList();
+        brokers.stream()
+                .map(Node::settings)
+                .distinct()
+                .forEach(broker -> configs.forEach(topic -> Retention.note(topic, broker, notes)));
+    }
+
+    private List<Topic> declaredTopics() {
+        return deployment.topics.stream()
+                .filter(topic -> !topic.name().value().startsWith("__"))
+                .toList();
     }
 
     /** If the nodes differ in the default for a topic, the safest of them may be in effect. */
@@ -221,9 +254,7 @@ final class DeploymentScenario {
 
     /** Returns one topic for each combination of the settings that decide a loss. */
     private List<TopicSpec> topics() {
-        List<Topic> declared = deployment.topics.stream()
-                .filter(topic -> !topic.name().value().startsWith("__"))
-                .toList();
+        List<Topic> declared = declaredTopics();
         if (declared.isEmpty()) {
             int replicas = defaultReplicas();
             notes.assumed("no file has a topic, so 'orders' has the cluster's defaults, with a replication factor of "

@@ -1,5 +1,6 @@
 package io.sunder.extension.assess.input;
 
+import io.sunder.extension.assess.input.ContainerReader.Lifetime;
 import io.sunder.extension.assess.input.DeclaredCluster.Node;
 import io.sunder.extension.assess.input.KafkaImage.Vendor;
 import io.sunder.harness.io.yaml.YamlValue;
@@ -48,11 +49,13 @@ final class KubernetesResources {
             workloads.add(resource);
         } else if (!strimzi.add(resource)) {
             // Such as KafkaBridge and KafkaConnect, or a HelmRelease with the values of an application
-            boolean hasClient = YamlPath.find(resource, "spec")
-                    .filter(spec -> new ApplicationSettings(deployment)
-                            .add(YamlPath.flattened(kind, spec), kind.contains("Kafka")))
-                    .isPresent();
-            if (!hasClient) {
+            Map<String, DeclaredSetting> spec = YamlPath.find(resource, "spec")
+                    .map(found -> YamlPath.flattened(kind, found))
+                    .orElse(Map.of());
+            boolean hasClient = new ApplicationSettings(deployment).add(spec, kind.contains("Kafka"));
+            if (TopicCreation.isPossibleIn(kind, spec.keySet())) {
+                deployment.notes.untested(TopicCreation.unread("the " + kind, resource.location()));
+            } else if (!hasClient) {
                 deployment.notes.ignored(kind, "other resources");
             }
         }
@@ -87,7 +90,7 @@ final class KubernetesResources {
                 DeclaredSetting none = DeclaredSetting.at(map);
                 Container application = new Container(
                         name, map.location(), none, variablesOf(map), none, filesOf(map), List.of(), Map.of());
-                new ContainerReader(application, deployment).read(true);
+                new ContainerReader(application, deployment).read(Lifetime.NONE);
             }
         });
     }
@@ -104,7 +107,7 @@ final class KubernetesResources {
         for (YamlValue spec : containers) {
             Container container = container(workload, pod, spec, spec.equals(main));
             new ContainerReader(container, deployment)
-                    .read(YamlPath.text(workload, "kind").endsWith("Job"))
+                    .read(YamlPath.text(workload, "kind").endsWith("Job") ? Lifetime.JOB : Lifetime.SERVICE)
                     .map(node -> withZones(node, pod, container))
                     .ifPresent(node -> deployment.nodes.addAll(Collections.nCopies(replicas, node)));
         }
@@ -160,7 +163,7 @@ final class KubernetesResources {
         }
         for (YamlValue init : main ? YamlPath.items(pod, "initContainers") : List.<YamlValue>of()) {
             String script = command(init).value();
-            files.add(InputText.of("init.sh", init, script));
+            files.add(InputText.of(YamlPath.text(init, "name") + "-init.sh", init, script));
         }
         return new Container(
                 nameOf(workload) + (main ? "" : "/" + YamlPath.text(spec, "name")),

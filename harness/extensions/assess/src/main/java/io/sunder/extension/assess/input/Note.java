@@ -1,25 +1,39 @@
 package io.sunder.extension.assess.input;
 
+import io.sunder.harness.decision.Item;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.histories.verdict.Printable;
+import java.util.Optional;
+import org.apache.commons.lang3.StringUtils;
 
 /** One way in which the tested cluster differs from the user's files. The text is one printable line. */
 public record Note(Kind kind, String text) {
 
-    /** What was done to the configuration. */
+    /** What was done to the configuration. {@link Note#item} says for each kind whether it is only advice. */
     public enum Kind {
         /**
          * A setting that can lose data was not tested, or settings of Kafka could not be read. The assessment then does
          * not pass. The text begins with what is missing, and says after a semicolon how to state it.
          */
         UNTESTED,
+        /** The files leave something open, and the text says what was tested. */
         ASSUMED,
+        /** The test is smaller than the cluster, and has the same failure modes. */
         SCALED,
+        /** It decides no guarantee, and creates no topic. */
         IGNORED
     }
 
     public Note {
         text = Printable.line(text);
+    }
+
+    /** Returns what the note contributes to the decision; empty if it is advice. */
+    public Optional<Item> item() {
+        return switch (kind) {
+            case UNTESTED -> Optional.of(new Item.Untested("not assessed: " + StringUtils.substringBefore(text, ";")));
+            case ASSUMED, SCALED, IGNORED -> Optional.empty();
+        };
     }
 
     /** Returns the kind in lower case. */

@@ -20,6 +20,10 @@ final class Notes {
         notes.add(new Note(Note.Kind.UNTESTED, text));
     }
 
+    long countUntested() {
+        return notes.stream().filter(note -> note.kind() == Note.Kind.UNTESTED).count();
+    }
+
     /** Describes a source of settings that could not be read. Its value is its name. */
     static String unread(DeclaredSetting source) {
         return (source.isFromVariable() ? "a file" : source.value()) + ", named at " + source.origin()

@@ -4,12 +4,15 @@ import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.io.yaml.SecretSettings;
+import io.sunder.histories.history.Suggestion;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Selects the settings that are tested. All others are listed by name only, so that no class is loaded, no address is
@@ -49,7 +52,23 @@ final class SettingFilter {
             + "|classic|consumer|read_(un)?committed|producer|uncompressed|gzip|snappy|lz4|zstd|(Create|LogAppend)Time"
             + "|(compact|delete)(, ?(compact|delete))?");
 
+    /** The settings that decide a guarantee. */
+    static final List<String> DECIDING = Stream.concat(
+                    Stream.of(Risk.values()).map(risk -> risk.setting),
+                    Stream.of(
+                            "offsets.topic.replication.factor",
+                            "transaction.state.log.replication.factor",
+                            "transaction.state.log.min.isr",
+                            "default.replication.factor",
+                            "log.flush.interval.messages",
+                            "log.flush.interval.ms",
+                            "flush.messages",
+                            "flush.ms",
+                            "isolation.level"))
+            .toList();
+
     private static final String WITHOUT_VALUE = "settings without a value";
+    private static final int MAX_PREFIXES = 3;
     private static final int MAX_NAME_LENGTH = 200;
 
     private SettingFilter() {}
@@ -65,6 +84,9 @@ final class SettingFilter {
             // The name of an option can come from a variable too.
             boolean secret =
                     !known.names().contains(name) && setting.withValue(name).isFromVariable();
+            if (!secret && !known.names().contains(name)) {
+                noteIfDeciding(name, setting.origin(), notes);
+            }
             whyIgnored(name, setting, known)
                     .ifPresentOrElse(
                             reason -> notes.ignored(
@@ -72,6 +94,17 @@ final class SettingFilter {
                             () -> tested.put(name, setting));
         });
         return tested;
+    }
+
+    /** Notes a name that has no effect in its place, if it was probably meant to decide a guarantee. */
+    static void noteIfDeciding(String name, String origin, Notes notes) {
+        String dotted = name.toLowerCase(Locale.ROOT).replaceAll("[_-]", ".");
+        Stream.iterate(dotted, rest -> rest.replaceFirst("^(kafka|cfg|log|topic|default)\\.", ""))
+                .limit(MAX_PREFIXES + 1)
+                .flatMap(rest -> Suggestion.nearest(rest, DECIDING).stream())
+                .findFirst()
+                .ifPresent(meant -> notes.untested(name + " at " + origin + ", which has no effect there; remove it, or"
+                        + " set " + meant + " where Kafka reads it"));
     }
 
     static String untestable(String name, String origin) {

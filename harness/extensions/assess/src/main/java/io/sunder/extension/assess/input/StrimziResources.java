@@ -9,12 +9,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Reads Strimzi's resources {@code Kafka}, {@code KafkaNodePool} and {@code KafkaTopic}, which may be spread over
  * files. See https://strimzi.io/docs/operators/latest/configuring. Not thread-safe.
  */
 final class StrimziResources {
+
+    /** The prefixes of Kafka's settings that the operator drops from {@code config}; see its {@code KafkaClusterSpec}. */
+    private static final Pattern FORBIDDEN = Pattern.compile("(?i)listeners|(advertised|broker|listener|controller)\\."
+            + "|inter\\.broker\\.listener\\.name|node\\.id|process\\.roles|(metadata\\.|cordoned\\.)?log\\.dir");
+
+    /** The exceptions to those prefixes. Settings of security are omitted from both, since none is tested. */
+    private static final Set<String> PERMITTED = Set.of(
+            "broker.session.timeout.ms",
+            "broker.heartbeat.interval.ms",
+            "controller.socket.timeout.ms",
+            "controller.quorum.election.backoff.max.ms",
+            "controller.quorum.election.timeout.ms",
+            "controller.quorum.fetch.timeout.ms");
 
     private final DeclaredCluster deployment;
     private final List<YamlValue> clusters = new ArrayList<>();
@@ -106,8 +121,19 @@ final class StrimziResources {
                 roles.contains("controller"),
                 isEphemeral(pool),
                 zones,
-                settings(YamlPath.entries(cluster, "spec", "kafka", "config")));
+                permittedSettings(cluster));
         deployment.nodes.addAll(Collections.nCopies(count, node));
+    }
+
+    private Map<String, DeclaredSetting> permittedSettings(YamlValue cluster) {
+        Map<String, DeclaredSetting> settings = settings(YamlPath.entries(cluster, "spec", "kafka", "config"));
+        for (String name : List.copyOf(settings.keySet())) {
+            if (FORBIDDEN.matcher(name).lookingAt() && !PERMITTED.contains(name)) {
+                settings.remove(name);
+                deployment.notes.ignored(name, "settings that Strimzi forbids in 'config'");
+            }
+        }
+        return settings;
     }
 
     private boolean isEphemeral(YamlValue pool) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Where the files allow a node to run, apart from its {@code broker.rack}.
  *
  * @param named the zones that it may be in; empty if the files do not name them
- * @param spread whether the nodes of its kind are spread over zones
+ * @param spread whether a rule spreads the nodes of its kind over zones; a rack alone does not
  * @param setsRack whether a broker gets its zone as {@code broker.rack}
  */
 record Zones(List<String> named, boolean spread, boolean setsRack) {
@@ -75,13 +75,16 @@ record Zones(List<String> named, boolean spread, boolean setsRack) {
                 .toList();
         List<Node> placed = new ArrayList<>();
         for (Node node : nodes) {
-            List<String> possible = node.zones().named;
-            if (possible.isEmpty() && !node.broker() && !node.zones().spread) {
+            List<String> possible = node.zones().named.isEmpty() ? assumed : node.zones().named;
+            if (node.zones().named.isEmpty() && !node.broker() && !node.zones().spread) {
                 possible = namesOf(placed.stream().filter(Node::broker));
                 notes.assumed("the controllers are spread over the zones of the brokers; a node affinity or their"
                         + " broker.rack can name others");
-            } else if (possible.isEmpty()) {
-                possible = assumed;
+            } else if (possible.size() > 1 && !node.zones().spread && count.isEmpty()) {
+                possible = possible.subList(0, 1);
+                notes.assumed("nodes share a zone where nothing enforces their spread, which 'rack' does not; add"
+                        + " topologySpreadConstraints to their pods, or state the number of zones with --zones");
+            } else if (node.zones().named.isEmpty()) {
                 notes.assumed("the nodes are spread over " + assumed.size()
                         + " zones; --zones, a node affinity or broker.rack can state others");
             }

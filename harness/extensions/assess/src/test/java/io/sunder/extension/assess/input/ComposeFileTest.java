@@ -63,6 +63,14 @@ class ComposeFileTest extends InputFixture {
             command: 'kafka-console-producer # --producer-property retries=$$N'    |
             environment: [CONNECT_OFFSET_STORAGE_REPLICATION_FACTOR=1, CONNECT_BOOTSTRAP_SERVERS=k] |
             environment: [SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR=1]   |
+            command: rpk topic create orders -r 1                                  | a command of shop at
+            command: python create_topics.py                                       | shop at
+            image: acme/kafka-setup, environment: [BROKERS=one]                    | shop at
+            image: acme/admin, environment: [TOPICS_TO_CREATE=orders]              | shop at
+            image: acme/admin, volumes: [./topics.yaml:/topics.yaml]               | shop at
+            image: acme/kafka-setup, command: kafka-acls --add                     |
+            image: acme/database-setup                                             |
+            image: acme/shop, environment: [KAFKA_TOPIC=a, ALLOW_AUTO_CREATE_TOPICS=false] |
             image: cassandra, environment: [REPLICATION_FACTOR=1]                  |
             """)
     void whatCanLoseDataIsTestedOrNamed(String service, String note) throws IOException {

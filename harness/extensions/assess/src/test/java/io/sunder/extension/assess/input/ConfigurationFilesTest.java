@@ -42,7 +42,8 @@ class ConfigurationFilesTest extends InputFixture {
     }
 
     private static String poolInZone(String zone, int replicas) {
-        return pool("roles: [broker], replicas: " + replicas + ", template: {pod: {affinity: {nodeAffinity: {"
+        return pool("roles: [broker], replicas: " + replicas
+                + ", template: {pod: {topologySpreadConstraints: [{topologyKey: zone}], affinity: {nodeAffinity: {"
                 + "requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: ["
                 + "{key: zone, operator: In, values: [" + zone + "]}]}]}}}}}");
     }
@@ -95,7 +96,9 @@ class ConfigurationFilesTest extends InputFixture {
             String[] parts = pool.split(":", 2);
             add(
                     "pool-" + parts[0],
-                    poolInZone(parts[0], Integer.parseInt(parts[1])).replace("broker", "controller"));
+                    poolInZone(parts[0], Integer.parseInt(parts[1]))
+                            .replace("broker", "controller")
+                            .replace("topologySpreadConstraints", "other"));
         }
 
         Configuration read = read();
@@ -119,6 +122,85 @@ class ConfigurationFilesTest extends InputFixture {
 
         assertThat(zones(read())).isEqualTo(zones);
         assertThat(Racks.of(read().scenario())).containsOnly("");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                                                 |   | zone-a zone-a zone-a
+            {}                                                 | 2 | zone-a zone-b zone-a
+            {topologySpreadConstraints: [{topologyKey: zone}]} |   | zone-a zone-b zone-c
+            """)
+    void aRackDoesNotSpreadThePods(String pod, Integer stated, String zones) throws IOException {
+        add("kafka.yaml", KAFKA + pool("roles: [broker, controller], replicas: 3, template: {pod: " + pod + "}"));
+
+        Configuration read = ConfigurationFiles.read(
+                files, Optional.empty(), new ClusterSize(Optional.empty(), Optional.ofNullable(stated)));
+
+        assertThat(zones(read)).isEqualTo(zones);
+        assertThat(notes(read).stream().anyMatch(note -> note.contains("nothing enforces")))
+                .isEqualTo(!zones.contains("zone-b"));
+    }
+
+    @Test
+    void whatStrimziForbidsIsNotTested() throws IOException {
+        String config = "broker.rack: east, controller.quorum.append.linger.ms: 9, broker.session.timeout.ms: 7000";
+        add(
+                "kafka.yaml",
+                KAFKA.replace("rack: {topologyKey: zone}, config: {", "config: {" + config + ", ")
+                        + pool("roles: [broker, controller], replicas: 3"));
+
+        assertThat(read().scenario().cluster().properties())
+                .containsKey("broker.session.timeout.ms")
+                .doesNotContainKeys("broker.rack", "controller.quorum.append.linger.ms");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', emptyValue = "", textBlock = """
+            ''                                             | retention.ms: 60000                          | 1
+            ''                                             | retention.bytes: 1000000                     | 1
+            log.retention.minutes: 10                      | ''                                           | 1
+            log.retention.hours: 1, log.retention.ms: -1   | ''                                           | 0
+            log.retention.hours: 2                         | retention.bytes: 1073741824                  | 0
+            ''                                             | retention.ms: 60000, cleanup.policy: compact | 0
+            """)
+    void aShortRetentionOfAnyTopicIsUntested(String ofBrokers, String ofTopic, int notes) throws IOException {
+        add(
+                "kafka.yaml",
+                KAFKA.replace("min.insync.replicas: 2", ofBrokers)
+                        + pool("roles: [broker, controller], replicas: 3")
+                        + topic("a", "replicas: 3, config: {retention.ms: -1}")
+                        + topic("b", "replicas: 3, config: {" + ofTopic + "}"));
+
+        assertThat(untested(read())).hasSize(notes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "min.insync.replica=2, 1",
+        "kafka.min.insync.replicas=2, 1",
+        "acks=all, 1",
+        "confluent.license.topic.replication.factor=1, 0",
+        "num.netwrk.threads=3, 0"
+    })
+    void anUnknownSettingCountsOnlyIfItWasMeantToDecideAGuarantee(String setting, int notes) throws IOException {
+        add("server.properties", NODE + setting);
+
+        assertThat(untested(read())).hasSize(notes);
+    }
+
+    @Test
+    void aConsumerThatCommitsAutomaticallyIsKeptBesideTheWeakest() throws IOException {
+        add("server.properties", NODE);
+        add("a.properties", "auto.offset.reset=latest\nenable.auto.commit=false");
+        add("b.properties", "auto.offset.reset=earliest\ngroup.protocol=consumer");
+        add("c.properties", "auto.offset.reset=earliest\nmax.poll.records=5");
+
+        Configuration read = read();
+
+        assertThat(read.scenario().workload().get(Workload.CONSUMER)).containsEntry("enable.auto.commit", "false");
+        assertThat(read.autoCommitting().orElseThrow())
+                .containsEntry("enable.auto.commit", "true")
+                .containsEntry("group.protocol", "consumer");
     }
 
     @Test
@@ -277,6 +359,7 @@ class ConfigurationFilesTest extends InputFixture {
 
         assertThat(read.scenario().target()).isEqualTo("kafka:3.9.0");
         assertThat(read.scenario().cluster().properties()).doesNotContainKey("log.flush.interval.messages");
+        assertThat(untested(read)).hasSize(1);
         assertThat(notes(read)).anyMatch(note -> note.endsWith("KAFKA_CFG_: KAFKA_LOG_FLUSH_INTERVAL_MESSAGES"));
     }
 

@@ -90,7 +90,7 @@ class KubernetesResourcesTest extends InputFixture {
         add("rendered.yaml", chart("set_property broker.rack $(curl metadata)", "", "{name: data, emptyDir: {}}"));
 
         assertThat(read().has(Property.EPHEMERAL_BROKERS)).isTrue();
-        assertThat(Racks.of(read().scenario())).containsExactly("zone-a", "zone-b", "zone-c");
+        assertThat(Racks.of(read().scenario())).containsExactly("zone-a", "zone-a", "zone-a");
     }
 
     @ParameterizedTest
@@ -121,6 +121,26 @@ class KubernetesResourcesTest extends InputFixture {
     void settingsOfAClientThatCannotBeReadAreUntested(String kind, String body, int notes) throws IOException {
         add("rendered.yaml", chart("", "", ""));
         add("client.yaml", "apiVersion: v1\nkind: " + kind + "\n" + body);
+
+        assertThat(untested(read())).hasSize(notes);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            KafkaTopic  | spec: {replicas: 3}                                                       | 1
+            HelmRelease | spec: {values: {topics: [{name: a}]}}                                     | 1
+            KafkaMirrorMaker2 | spec: {mirrors: [{sourceConnector: {tasksMax: 1}}]}                 | 1
+            Job         | spec: {containers: [{image: admin, env: [{name: KAFKA_HOST, value: k}]}]} | 1
+            Pod         | spec: {containers: [{image: a}], initContainers: [{name: create-topics}]} | 1
+            ConfigMap   | data: {topics.yaml: a}                                                    | 1
+            Pod         | spec: {containers: [{image: admin, env: [{name: KAFKA_HOST, value: k}]}]} | 0
+            Job         | spec: {containers: [{image: backup}]}                                     | 0
+            ConfigMap   | data: {KAFKA_HOST: k}                                                     | 0
+            KafkaUser   | spec: {authorization: {acls: [{resource: {type: topic, name: a}}]}}       | 0
+            """)
+    void aPartThatMayCreateTopicsIsUntested(String kind, String body, int notes) throws IOException {
+        add("rendered.yaml", chart("", "", ""));
+        add("other.yaml", "apiVersion: other.example/v1\nkind: " + kind + "\n" + body);
 
         assertThat(untested(read())).hasSize(notes);
     }
