@@ -15,6 +15,7 @@ import io.sunder.histories.history.event.ApplicationEvent.ResultSet;
 import io.sunder.histories.history.event.ApplicationEvent.Results;
 import io.sunder.histories.history.event.ApplicationEvent.ResultsUnavailable;
 import io.sunder.histories.history.event.ApplicationResult;
+import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.Output;
@@ -43,10 +44,18 @@ final class ApplicationPhase {
         this.history = active.journal().recorder();
         this.application = application;
         this.running = new RunningApplication(run, active.bed(), application, this::onChange);
-        this.sender = application.reads().isEmpty() ? Optional.of(new InputSender(running, history)) : Optional.empty();
+        this.sender = application.reads().isEmpty()
+                ? Optional.of(new InputSender(running, history, () -> isWithoutFaults(active)))
+                : Optional.empty();
         this.reader = new ResultReader(running, id -> sender.flatMap(input -> input.adopt(id)));
         this.expected = new ExpectedResults(running, reader, sender);
         active.bed().attach(running.deployment()::all);
+    }
+
+    /** Returns whether the run is before its first fault, or after its last heal. */
+    private static boolean isWithoutFaults(ActiveRun active) {
+        return active.nemesis().injected().isEmpty()
+                || active.nemesis().lastHeal().isPresent();
     }
 
     private void onChange(ApplicationInstance instance, InstanceChanged change) {
@@ -106,6 +115,8 @@ final class ApplicationPhase {
                 requireFit(outcome.listings().get());
             }
             record(outcome);
+            sender.flatMap(InputSender::shortfall)
+                    .ifPresent(problem -> active.journal().note(NoteKind.UNTESTED, List.of(problem)));
             if (outcome.catchUp().problem().isEmpty()) {
                 recordFaultFreeRun(outcome.listings().orElse(List.of()));
             }

@@ -9,12 +9,14 @@ import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.workloads.application.InputRecords.Numbered;
 import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 
 /**
  * Sends the input of an application that does not read it from a topic, one at a time, and records each outcome.
@@ -27,6 +29,8 @@ final class InputSender implements AutoCloseable {
     private final RunningApplication running;
     private final HistoryRecorder history;
     private final InputDelivery delivery;
+    private final SendPace pace;
+    private final BooleanSupplier withoutFaults;
     private final Thread thread = new Thread(this::sendAll, "sunder-input");
     private final Queue<Sent> sent = new ConcurrentLinkedQueue<>();
     private final Queue<Long> withoutResponse = new ConcurrentLinkedQueue<>();
@@ -37,7 +41,10 @@ final class InputSender implements AutoCloseable {
 
     private record Sent(Numbered input, SendState state) {}
 
-    InputSender(RunningApplication running, HistoryRecorder history) {
+    InputSender(RunningApplication running, HistoryRecorder history, BooleanSupplier withoutFaults) {
+        WorkloadSettings workload = running.run().scenario().workload();
+        this.pace = new SendPace(workload.hasWrittenRate() ? workload.get(Workload.RATE) : 0);
+        this.withoutFaults = withoutFaults;
         this.running = running;
         this.history = history;
         this.delivery = new InputDelivery(running.environment(), running.input());
@@ -61,9 +68,13 @@ final class InputSender implements AutoCloseable {
                     next.isPresent() && !closed && fatal.isEmpty();
                     next = running.input().next(next.get().number() + 1)) {
                 boolean last = ending;
-                Duration due = running.now()
-                        .plus(rate == 0 ? Duration.ZERO : Duration.ofSeconds(1).dividedBy(rate));
+                Duration began = running.now();
+                Duration due = began.plus(
+                        rate == 0 ? Duration.ZERO : Duration.ofSeconds(1).dividedBy(rate));
                 accepted = send(next.get());
+                if (accepted && withoutFaults.getAsBoolean()) {
+                    pace.add(running.now().minus(began));
+                }
                 if (accepted && last) {
                     return;
                 }
@@ -130,6 +141,11 @@ final class InputSender implements AutoCloseable {
     /** Returns why no more input can be sent, although the application has not shown that it has recovered. */
     Optional<String> fatal() {
         return fatal;
+    }
+
+    /** Says that a written rate was not offered, if it was not. */
+    Optional<String> shortfall() {
+        return pace.shortfall();
     }
 
     /** Returns why the last input that was not acknowledged was not. */
