@@ -22,6 +22,7 @@ import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.UncheckedSettings;
 import io.sunder.histories.history.Suggestion;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,7 +158,10 @@ public final class Assessment {
                 Optional<Remedy> remedy = advice.get(i).nextRemedy();
                 if (remedy.isPresent()) {
                     next.put(i, remedy.get());
-                    scenarios.add(scenario(trial.on(remedy.get().change().apply(trial.configuration()))));
+                    // The row itself has shown which settings have no effect. They must not hide a cure.
+                    Configuration changed = remedy.get().change().apply(trial.configuration());
+                    scenarios.add(scenario(trial.on(
+                            changed.with(changed.scenario().withUnchecked(UncheckedSettings.ALL.patterns())))));
                 }
             }
             if (next.isEmpty()) {

@@ -5,6 +5,7 @@ import io.sunder.extension.assess.input.Note;
 import io.sunder.extension.kafka.disk.DataLossFault;
 import io.sunder.extension.kafka.disk.DataLossFault.Scope;
 import io.sunder.extension.simulation.fault.PowerLossFault;
+import io.sunder.harness.broker.InheritedSetting;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
@@ -21,6 +22,7 @@ import io.sunder.harness.fault.node.StopFault;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.scenario.UncheckedSettings;
 import io.sunder.histories.history.Requirements;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.workload.GroupWorkload;
@@ -248,7 +250,9 @@ final class FailureScenario {
                 .flatMap(this::onStorage)
                 .map(spec -> afterFirstCommit(spec, time))
                 .toList();
-        Scenario scenario = change.apply(base.withLimits(limits.withTime(time)).withFaults(faults));
+        Scenario scenario = change.apply(base.withLimits(limits.withTime(time))
+                .withUnchecked(unchecked())
+                .withFaults(faults));
         Map<String, String> moved = Map.of(
                 written.topics()
                                 .get(
@@ -259,6 +263,25 @@ final class FailureScenario {
                 subject.name() + "-0");
         return "# " + written.about().replaceAll("\\s+", " ") + "\n"
                 + ScenarioWriter.textWithSecrets(scenario.withoutSecrets(), moved);
+    }
+
+    /**
+     * Returns the settings that the run itself keeps from having an effect: the nodes' defaults that its topics replace.
+     * A failure with clients of its own leaves the check of all settings to the other failures.
+     */
+    private List<String> unchecked() {
+        if (failure.aim().isPresent()) {
+            return UncheckedSettings.ALL.patterns();
+        }
+        return base.cluster().properties().keySet().stream()
+                .map(ClusterSpec::name)
+                .filter(name -> List.of(TopicSpec.DEFAULT_REPLICAS, TopicSpec.DEFAULT_PARTITIONS)
+                                .contains(name)
+                        || InheritedSetting.from(name)
+                                .filter(setting -> base.topics().stream()
+                                        .allMatch(topic -> topic.config().containsKey(setting.name())))
+                                .isPresent())
+                .toList();
     }
 
     private FaultSpec extended(FaultSpec spec, Duration limit) {

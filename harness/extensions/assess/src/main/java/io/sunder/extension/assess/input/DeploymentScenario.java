@@ -118,10 +118,19 @@ final class DeploymentScenario {
                         .with(Workload.RATE, SENDS_PER_SECOND_AND_TOPIC * topics.size())
                         .with(Workload.PRODUCER, producer.values())
                         .with(Workload.CONSUMER, consumer.values()));
+        Scenario checked = scenario.withUnchecked(Stream.of(
+                        nodes.values().stream().map(this::values),
+                        topics.stream().map(TopicSpec::config),
+                        Stream.concat(Stream.of(producer, consumer), autoCommitting.stream())
+                                .map(DeclaredClient::values))
+                .flatMap(all -> all)
+                .flatMap(settings -> settings.keySet().stream())
+                .filter(name -> !SettingFilter.DECIDING.contains(name))
+                .toList());
         notes.scaled("one partition and " + SENDS_PER_SECOND_AND_TOPIC
                 + " sends per second for each topic; one producer, one consumer, and one partition of offsets");
         return new Configuration(
-                scenario, zonesOf(nodes), facts, autoCommitting.map(DeclaredClient::values), origins, notes.list());
+                checked, zonesOf(nodes), facts, autoCommitting.map(DeclaredClient::values), origins, notes.list());
     }
 
     private Set<Property> storage() {
