@@ -10,6 +10,7 @@ import io.sunder.harness.run.admin.ClusterAdmin;
 import io.sunder.harness.run.admin.RunGroups;
 import io.sunder.harness.run.admin.RunTopics;
 import io.sunder.harness.run.directory.RunDirectory.RunLog;
+import io.sunder.harness.run.directory.RunSecrets;
 import io.sunder.harness.run.observe.ContractObserver;
 import io.sunder.harness.run.observe.ControllerObserver;
 import io.sunder.harness.run.observe.NodeJournal;
@@ -70,7 +71,7 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
     public void execute(RunListener listener) throws InterruptedException {
         boolean inWorker = run.settings().runtime().runsInWorker();
         run.directory().showLive(List.of(inWorker ? "simulating" : "starting the cluster"));
-        try {
+        try (var _ = new RunSecrets(run.directory(), run.scenario())) {
             if (run.settings().runtime() instanceof WorkerRuntime worker) {
                 worker.record(run, written);
                 run.stop().awaitingCheck(new UncheckedRun(run.directory(), () -> {}));
