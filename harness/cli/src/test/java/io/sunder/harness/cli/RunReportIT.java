@@ -117,7 +117,7 @@ class RunReportIT {
         browser.clickOn("#latencies canvas", 0xc4, 0x16, 0x2a);
         assertThat(browser.text("#traced")).contains("lost-write (violation)");
         assertThat(browser.text("#steps"))
-                .contains("the send is acknowledged at offset")
+                .contains("the record is acknowledged at offset")
                 .containsPattern(TRUNCATED.formatted(firstLost));
         browser.one("#steps tr:has(.bad) a").click();
         assertThat(browser.all("#lines .hit"))
