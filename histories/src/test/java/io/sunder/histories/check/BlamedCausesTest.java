@@ -78,6 +78,30 @@ class BlamedCausesTest {
         assertThat(cause.timeNanos()).isGreaterThanOrEqualTo(5_000_000_000L);
     }
 
+    /** Record 11 is sent after the first election. The winner's log shows whether it or the deposed leader got it. */
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 2"})
+    void aLossIsBlamedOnTheElectionThatDeposedTheLeaderWhichHadTheRecord(int logEndOfWinner, long epoch) {
+        Verdict verdict = check("""
+                header acks=1
+                controller: a 1 epoch=0 isr=1,2,3
+                1: send a 10 @ 0
+                controller: a 2 epoch=1 isr=2,3
+                observer: a 2 leo=1 hw=1 epoch=1 leader
+                1: send a 11 @ 1
+                2: send a 12
+                2: fail
+                observer: a 2 leo=%d hw=1 epoch=1
+                controller: a 3 epoch=2 isr=3
+                observer: a 3 leo=1 hw=1 epoch=2 leader
+                9: end a=1
+                9: assign-beginning a
+                9: read a 0=10
+                """.formatted(logEndOfWinner));
+
+        assertThat(cause(verdict).epoch()).hasValue(epoch);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             min-insync-replicas=2 eligible-leader-replicas=false | 1,2,3 | FAULT          | eligible leader replicas

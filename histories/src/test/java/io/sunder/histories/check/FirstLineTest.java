@@ -23,6 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
 class FirstLineTest {
     private static final String NO_FAULT = "no fault was injected";
     private static final String MISSED = "only missed the moment";
+    private static final String OF_A_RUN = """
+            ,"topics":[{"name":"t","partitions":1,"replication-factor":3}],"tested":{"broker":{"name":"kafka"}}}""";
 
     @TempDir
     private Path folder;
@@ -30,12 +32,12 @@ class FirstLineTest {
     /** Returns the lines of a history whose one record survives the faults. Broker 1 leads. */
     private static List<String> lines(String settings, String... effects) {
         StringBuilder text = new StringBuilder("header " + settings + "\n");
-        text.append("controller: a 1 epoch=0 isr=1,2,3\n1: send a 10 @ 0\n");
+        text.append("controller: t-0 1 epoch=0 isr=1,2,3\n1: send t-0 10 @ 0\n");
         for (int i = 0; i < effects.length; i++) {
             text.append("nemesis: f f%1$d begin 1 effects %2$s\nnemesis: f f%1$d witness done\nnemesis: f f%1$d end 1\n"
                     .formatted(i, effects[i]));
         }
-        text.append("controller: a 1 epoch=0 isr=1,2,3\n9: end a=1\n9: assign-beginning a\n9: read a 0=10\n");
+        text.append("controller: t-0 1 epoch=0 isr=1,2,3\n9: end t-0=1\n9: assign-beginning t-0\n9: read t-0 0=10\n");
         return new ArrayList<>(HistoryText.lines(text.toString()));
     }
 
@@ -44,7 +46,7 @@ class FirstLineTest {
     }
 
     private Verdict run(List<String> lines) throws IOException {
-        lines.set(0, lines.get(0).replaceFirst("}$", ",\"tested\":{\"broker\":{\"name\":\"kafka\"}}}"));
+        lines.set(0, lines.get(0).replaceFirst("}$", OF_A_RUN));
         return imported(lines);
     }
 
@@ -96,11 +98,11 @@ class FirstLineTest {
     void withAcksZeroRecordsAreSentAndNotAcknowledged() throws IOException {
         Verdict lost = imported(HistoryText.lines("""
                 header acks=0
-                1: send a 10 @ ?
-                1: send a 11 @ ?
-                9: end a=1
-                9: assign-beginning a
-                9: read a 0=11
+                1: send t-0 10 @ ?
+                1: send t-0 11 @ ?
+                9: end t-0=1
+                9: assign-beginning t-0
+                9: read t-0 0=11
                 """));
 
         assertThat(lost.guarantees().headline()).isEqualTo("1 of 2 sent records was lost");

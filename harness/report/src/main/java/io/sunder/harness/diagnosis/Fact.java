@@ -29,7 +29,7 @@ public enum Fact {
             "an instance fetched an input again without resuming from a committed offset of the same group"),
     RETRY_WITHOUT_IDEMPOTENCE("an instance without idempotence sent a result again that a broker had appended"),
     ABORTED_INPUT_READ("an instance fetched the input of an aborted transaction with read_uncommitted"),
-    ALLOWED_BY_SETTINGS("the settings allow it, and only the requirements forbid it"),
+    ALLOWED_BY_SETTINGS("the settings or an injected fault allow it, and only the requirements forbid it"),
     AFTER_ELECTION(true, "the leader changed"),
     AFTER_UNCLEAN_ELECTION(true, "a replica outside the ISR was elected"),
     AFTER_TRUNCATION(true, "a replica truncated the offset"),

@@ -121,6 +121,7 @@ final class ElectionTruth {
     /** Records each time that the entry left the log of the partition's leader, other than by a permitted cleanup. */
     void markLosses(LogEntry entry) {
         boolean present = true;
+        boolean undecided = true;
         for (Reign reign : reigns) {
             if (reign.first.epoch() < entry.content.epoch()) {
                 continue;
@@ -128,10 +129,15 @@ final class ElectionTruth {
             boolean held = reign.first.epoch() == entry.content.epoch() || holds(reign, entry);
             if (present && !held && entry.cleanupBy(reign.nanos()).isEmpty()) {
                 entry.losses.add(new Removal(reign.nanos(), rule(reign, entry)));
-                entry.elections.add(reign.asCulprit());
             } else if (present && held) {
                 markDroppedByLeader(reign, entry);
             }
+            if (undecided && !held) {
+                entry.elections.add(reign.asCulprit());
+            }
+            // A leader that is elected while it is down may never serve, and then its successor decides.
+            undecided =
+                    held || (undecided && downBy(reign.leader(), reign.nanos()).isPresent());
             present = held;
         }
     }

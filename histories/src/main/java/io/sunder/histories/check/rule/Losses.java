@@ -8,10 +8,13 @@ import io.sunder.histories.check.rule.CommittedPrefix.Scope;
 import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.read.Event;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -43,19 +46,47 @@ public final class Losses {
             return Ruling.permitted(new Setting("acks", 0, "delivery is not guaranteed"));
         }
         boolean committed = partition.committedEvent(row) != EventIndex.NEVER || records.inTransaction(row);
-        // Of several possible truncations, the likeliest is one that was not undone, and that followed the send.
+        // Of several possible truncations, the likeliest is one that was not undone, and whose winner did not
+        // write the record itself.
         return Ruling.anyOf((committed ? truncations.lossy() : truncations.all())
                         .stream()
                                 .filter(truncation -> mayRemove(truncation, row, detectedEvent))
                                 .sorted(Comparator.comparing(Truncation::reversible)
-                                        .thenComparing(truncation ->
-                                                truncation.election().observedEvent() < records.invoked(row)))
+                                        .thenComparing(truncation -> mayBeWrittenByWinner(truncation.election(), row)))
                                 .map(truncation -> truncation.removalOf(committedEvent(
                                         row, truncation.election().earliestEvent()))))
                 .or(() -> committed && !truncations.lossy().isEmpty()
                         ? beforeRestoration(
                                 row, detectedEvent, truncations.all().stream().filter(Truncation::reversible))
                         : Ruling.FORBIDDEN);
+    }
+
+    /**
+     * A record that is sent after an election usually goes to the winner. It went to the deposed leader if the winner's
+     * log had passed its offset before the send, or had not reached it after the acknowledgement.
+     */
+    private boolean mayBeWrittenByWinner(Election election, int row) {
+        if (election.observedEvent() >= records.invoked(row) || !records.ackedWithOffset(row)) {
+            return election.observedEvent() < records.invoked(row);
+        }
+        PartitionTimeline timeline = partition.timeline();
+        int epoch = election.after().epoch();
+        long offset = records.offset(row);
+        List<ReplicaReport> ofWinner = timeline.replicaReports().stream()
+                .filter(report -> report.broker() == election.to() && report.logEnd() >= 0)
+                .toList();
+        Stream<ReplicaReport> inOffice = ofWinner.stream()
+                .filter(report -> report.isPolled() && report.epoch() == epoch)
+                .filter(report -> report.logEnd() > offset
+                        ? report.event() < records.invoked(row)
+                        : report.asOfEvent() > records.completed(row));
+        Stream<ReplicaReport> resigned = ofWinner.stream()
+                .filter(report -> report.role().isPresent() && report.epoch() > epoch)
+                .limit(1)
+                .filter(report -> report.logEnd() <= offset);
+        return Stream.concat(inOffice, resigned)
+                .allMatch(report -> timeline.mayHaveLostLog(
+                        election.to(), election.earliestEvent(), Math.max(report.event(), records.completed(row))));
     }
 
     /** Returns whether the log that a truncation cut can have had a record, and the new log can have lacked it. */
