@@ -3,9 +3,11 @@ package io.sunder.testkit.mutant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.decision.ReferenceAnswer;
+import io.sunder.harness.decision.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +49,12 @@ class TrunkNightIT {
 
         String output = compare(trunk, "hunt", "--budget=" + BUDGET.toSeconds() + "s", "--without=known-bugs");
 
-        assertThat(outcome()).as(output).isIn("passed", "pending");
+        // An old bug that loses records can still be pending, and a slow machine can have too few episodes.
+        assertThat(outcome()).as(output).isNotEqualTo("error");
+        assertThat(new ResultFile(directory.resolve("night")).latest())
+                .as(output)
+                .anyMatch(run -> run.result() == Result.PASSED)
+                .noneMatch(RunSummary::hasCertainlyFailed);
         assertThat(output)
                 .contains("not tested (the target lacks them): tiered-storage")
                 .doesNotContain("replication checked in", "the build lacks", "the consumer of this build too");
