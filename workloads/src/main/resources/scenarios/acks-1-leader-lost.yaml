@@ -12,6 +12,7 @@ topics:
 # The followers must still be in the ISR when the leader is killed.
 properties: {replica.lag.time.max.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400, producer: {acks: 1, enable.idempotence: false}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 20s
 faults:
   - {id: followers-cut, at: 3s, cut: {from: followers(orders-0), to: leader(orders-0)}, for: 7s}

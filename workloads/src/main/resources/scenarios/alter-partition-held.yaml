@@ -12,6 +12,7 @@ topics:
 # With the harness's default of 1 s, the leader would time out the held request and retry.
 properties: {controller.socket.timeout.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 20s
 faults:
   - {id: shrink-held, at: 2s, delay: {from: leader(orders-0), to: controller, api: AlterPartition, message: request, latency: 10s}, for: 15s}

@@ -8,6 +8,7 @@ topics:
   - {name: invoices, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}
 properties: {transaction.abort.timed.out.transaction.cleanup.interval.ms: 1000}
 workload: {name: txn, producers: 1, in-flight: 2, consumers: 1, transactors: 2, sends: 3, rate: 100}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 min-acknowledged: 50
 time-limit: 15s
 faults:

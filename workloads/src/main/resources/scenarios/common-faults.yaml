@@ -11,6 +11,7 @@ topics:
     replication-factor: 3
     config: {min.insync.replicas: 2}
 workload: {name: log, producers: 4, in-flight: 16, consumers: 3, end-offset-readers: 1, rate: 700, record-size: 100}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 42s
 min-acknowledged: 1000
 faults:

@@ -8,6 +8,7 @@ target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]
 properties: {replica.lag.time.max.ms: 12000}
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 200}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 24s
 max-unavailable: 8s
 faults:

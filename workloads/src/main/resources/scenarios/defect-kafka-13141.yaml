@@ -12,6 +12,7 @@ properties: {replica.lag.time.max.ms: 20000}
 # No consumers: a lost record that had been read would be reported as vanished-read instead.
 workload: {name: log, producers: 4, in-flight: 8, consumers: 0, rate: 400,
            producer: {batch.size: 200, request.timeout.ms: 1000, delivery.timeout.ms: 1500}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 16s
 faults:
   - {id: divergence-hidden, at: 2s, drop: {from: leader(orders-0), to: followers(orders-0), api: Fetch, message: response, count: all}, for: 11s}

@@ -10,6 +10,7 @@ topics:
 # All replicas stay in the ISR, so that any can be elected. The held fetch must not time out.
 properties: {replica.lag.time.max.ms: 30000, replica.socket.timeout.ms: 60000}
 workload: {name: log, producers: 4, in-flight: 5, consumers: 3, rate: 400}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 20s
 min-acknowledged: 50
 faults:

@@ -13,6 +13,7 @@ properties: {replica.lag.time.max.ms: 20000, replica.fetch.backoff.ms: 3000}
 # Short timeouts: retries would write the same records at the same offsets.
 workload: {name: follower-read, producers: 8, in-flight: 8, consumers: 2, rate: 400,
            producer: {request.timeout.ms: 1000, delivery.timeout.ms: 1500}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 20s
 faults:
   - {id: leader-cut-off, when: {acked: 300}, isolate: leader(orders-0), for: 7s}

@@ -9,6 +9,7 @@ topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insyn
 properties: {replica.lag.time.max.ms: 4000, replica.socket.timeout.ms: 30000}
 # No consumers: a lost record that had been read would be reported as vanished-read instead.
 workload: {name: log, producers: 2, in-flight: 32, consumers: 0, rate: 400}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 20s
 faults:
   - {id: one-silent, at: 2s, stall: {from: follower(orders-0), to: leader(orders-0)}, for: 10s}

@@ -10,6 +10,7 @@ topics:
 properties: {replica.lag.time.max.ms: 3000}
 # Single-record batches align the batch boundaries of the divergent logs.
 workload: {name: log, producers: 4, in-flight: 5, consumers: 3, rate: 400, producer: {batch.size: 1}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 20s
 min-acknowledged: 50
 faults:

@@ -12,6 +12,7 @@ properties: {replica.lag.time.max.ms: 30000, replica.socket.timeout.ms: 30000}
 # With many producers, every fetch response has new records, so the follower's high watermark always trails its log end.
 # No consumers: a lost record that had been read would be reported as vanished-read instead.
 workload: {name: log, producers: 8, in-flight: 64, consumers: 0, rate: 400, producer: {linger.ms: 100}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 20s
 min-acknowledged: 50
 faults:

@@ -11,6 +11,7 @@ properties: {replica.lag.time.max.ms: 20000, replica.socket.timeout.ms: 30000}
 # Pending writes must fill more than a segment, and each producer has at most five batches in flight.
 workload: {name: log, producers: 8, in-flight: 16, consumers: 2, rate: 400,
            producer: {request.timeout.ms: 1000, delivery.timeout.ms: 1500}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 13s
 faults:
   - {id: fetches-stall, at: 2s, stall: {from: followers(orders-0), to: leader(orders-0)}, for: 7s}

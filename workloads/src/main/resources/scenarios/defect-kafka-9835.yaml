@@ -10,6 +10,7 @@ topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insyn
 properties: {replica.lag.time.max.ms: 20000, replica.socket.timeout.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 8, consumers: 2, rate: 400,
            producer: {request.timeout.ms: 1000, delivery.timeout.ms: 1500}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 13s
 faults:
   - {id: fetches-stall, at: 2s, stall: {from: followers(orders-0), to: leader(orders-0)}, for: 7s}

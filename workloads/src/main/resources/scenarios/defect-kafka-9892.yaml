@@ -7,6 +7,7 @@ target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 # The request timeout outlasts the follower's restart, so that no producer retries before it is elected.
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400, producer: {request.timeout.ms: 30000, delivery.timeout.ms: 60000}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 1m
 after-last-heal: 4s
 min-acknowledged: 50

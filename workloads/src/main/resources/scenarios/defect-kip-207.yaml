@@ -9,6 +9,7 @@ target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 30000, replica.socket.timeout.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 32, consumers: 2, end-offset-readers: 2, rate: 400}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 16s
 faults:
   - {id: requests-late, at: 2s, delay: {from: followers(orders-0), to: leader(orders-0), api: Fetch, message: request, count: all, latency: 2s}, for: 8s}

@@ -12,6 +12,7 @@ topics:
 properties: {replica.lag.time.max.ms: 30000}
 # Single-record batches align the divergent logs' batch boundaries. With many producers, retries arrive in another order.
 workload: {name: log, producers: 16, in-flight: 5, consumers: 3, rate: 400, producer: {batch.size: 1}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 17s
 min-acknowledged: 50
 faults:

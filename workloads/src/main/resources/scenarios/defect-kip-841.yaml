@@ -8,6 +8,7 @@ brokers: 2
 topics: [{name: orders, partitions: 1, replication-factor: 2, config: {min.insync.replicas: 1}}]
 properties: {replica.lag.time.max.ms: 30000, replica.socket.timeout.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 200}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 18s
 max-unavailable: 6s
 faults:

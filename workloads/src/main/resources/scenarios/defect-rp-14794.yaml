@@ -8,6 +8,7 @@ require: contract
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 20000, replica.socket.timeout.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 8, consumers: 2, rate: 400, producer: {acks: 1}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 13s
 faults:
   - {id: fetches-stall, at: 2s, stall: {from: followers(orders-0), to: leader(orders-0)}, for: 7s}

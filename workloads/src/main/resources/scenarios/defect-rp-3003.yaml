@@ -9,6 +9,7 @@ properties: {replica.lag.time.max.ms: 20000, replica.socket.timeout.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 16, consumers: 2, rate: 400,
            # Longer than the broker session timeout: the writes must wait until the leader is deposed.
            producer: {request.timeout.ms: 10000, delivery.timeout.ms: 15000}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 18s
 faults:
   - {id: fetches-stall, when: {acked: 300}, stall: {from: followers(orders-0), to: leader(orders-0)}, for: 9s}

@@ -7,6 +7,7 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 4, in-flight: 8, consumers: 2, rate: 400, producer: {delivery.timeout.ms: 9000}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 60s
 after-last-heal: 5s
 faults:

@@ -14,6 +14,7 @@ properties:
   replica.socket.timeout.ms: 30000
   controller.socket.timeout.ms: 30000
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 18s
 faults:
   - {id: leader-paused, at: 1s, pause: leader(orders-0), for: 4s}

@@ -7,6 +7,7 @@ target: kafka:4.4.0
 racks: [a, b, c]
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: follower-read, producers: 3, in-flight: 8, consumers: 3, rate: 400}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 32s
 after-last-heal: 5s
 nodes: {slow: follower(orders-0)}

@@ -6,6 +6,7 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 4, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: group, producers: 3, in-flight: 4, consumers: 4, stay: 5s, rate: 400}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 34s
 after-last-heal: 5s
 faults:

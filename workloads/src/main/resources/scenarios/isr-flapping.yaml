@@ -7,6 +7,7 @@ target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 700, replica.socket.timeout.ms: 5000}
 workload: {name: log, producers: 3, in-flight: 8, consumers: 2, rate: 300}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 36s
 after-last-heal: 5s
 faults:

@@ -9,6 +9,7 @@ topics:
     replication-factor: 3
     config: {min.insync.replicas: 2}
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 20s
 faults:
   - {id: metadata-withheld, at: 2s, hold: {from: follower(orders-0), to: controller, api: Fetch, message: response, count: all}, for: 10s}

@@ -9,6 +9,7 @@ topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insyn
 # The followers must still be in the ISR when the leader is killed.
 properties: {replica.lag.time.max.ms: 30000}
 workload: {name: log, producers: 4, in-flight: 4, consumers: 2, rate: 400, producer-acks: [all, 1]}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 30s
 faults:
   - {id: followers-cut, at: 5s, cut: {from: followers(orders-0), to: leader(orders-0)}, for: 7s}

@@ -6,6 +6,7 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 4, in-flight: 4, consumers: 2, rate: 400}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 34s
 after-last-heal: 5s
 faults:

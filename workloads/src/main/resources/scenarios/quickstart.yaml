@@ -11,6 +11,7 @@ topics:
     replication-factor: 3
     config: {min.insync.replicas: 2}
 workload: {name: log, producers: 2, in-flight: 16, consumers: 2, end-offset-readers: 1, rate: 200, record-size: 100}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 min-acknowledged: 100
 nodes: {first-leader: leader(orders-0)}
 # Each step begins when the one before it is over.

@@ -7,6 +7,7 @@ target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {share.coordinator.state.topic.num.partitions: 1, group.share.record.lock.duration.ms: 5000, group.share.min.record.lock.duration.ms: 1000}
 workload: {name: share, producers: 3, in-flight: 4, consumers: 4, stay: 8s, rate: 300}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 30s
 faults:
   - {id: leader-killed, at: 10s, kill: leader(orders-0), restart-after: 4s}

@@ -6,6 +6,7 @@ target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.fetch.max.bytes: 2048, replica.fetch.response.max.bytes: 4096}
 workload: {name: log, producers: 3, in-flight: 16, consumers: 2, rate: 300, record-size: 600, producer: {linger.ms: 20}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 34s
 after-last-heal: 5s
 faults:

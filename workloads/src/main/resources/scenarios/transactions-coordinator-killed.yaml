@@ -9,6 +9,7 @@ topics:
   - {name: invoices, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}
 properties: {transaction.abort.timed.out.transaction.cleanup.interval.ms: 1000}
 workload: {name: txn, producers: 2, in-flight: 2, consumers: 2, transactors: 3, sends: 3, rate: 300}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 36s
 after-last-heal: 5s
 faults:

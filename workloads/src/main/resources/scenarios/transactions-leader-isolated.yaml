@@ -8,6 +8,7 @@ topics:
   - {name: invoices, partitions: 3, replication-factor: 3, config: {min.insync.replicas: 2}}
 properties: {transaction.abort.timed.out.transaction.cleanup.interval.ms: 1000}
 workload: {name: txn, producers: 2, in-flight: 2, consumers: 2, transactors: 3, sends: 4, abort-percent: 25, rate: 300}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 34s
 after-last-heal: 5s
 faults:

@@ -10,6 +10,7 @@ topics:
     replication-factor: 3
     config: {min.insync.replicas: 1, unclean.leader.election.enable: true}
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 22s
 faults:
   - {id: followers-cut, at: 3s, cut: {from: followers(orders-0), to: leader(orders-0)}, for: 9s}

@@ -6,6 +6,7 @@ target: kafka:4.4.0
 topics:
   - {name: orders, partitions: 1, replication-factor: 1}
 workload: {name: log, producers: 2, in-flight: 2, consumers: 1, rate: 200}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 8s
 faults:
   - {id: nothing-there, at: 2s, blackhole: 2-to-1, for: 3s}

@@ -8,6 +8,7 @@ require: contract
 properties: {replica.fetch.max.bytes: 65536}
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]
 workload: {name: log, producers: 4, in-flight: 8, consumers: 2, rate: 200, record-size: 1000}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 54s
 faults:
   - {id: moved, at: 2s, reassign: {partition: orders-0, to: rotate}, for: 3s}

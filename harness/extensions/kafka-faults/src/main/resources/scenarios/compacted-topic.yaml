@@ -10,6 +10,7 @@ topics:
     config: {min.insync.replicas: 2, cleanup.policy: compact, segment.ms: 2000, min.cleanable.dirty.ratio: 0.01, min.compaction.lag.ms: 0}
 properties: {log.cleaner.backoff.ms: 500}
 workload: {name: log, producers: 3, in-flight: 4, consumers: 2, rate: 400, record-keys: 40}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 30s
 faults:
   - {id: cleaner, at: 2s, clean: {topic: orders, segment: 2s}, for: 20s}

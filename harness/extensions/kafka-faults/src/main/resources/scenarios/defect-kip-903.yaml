@@ -9,6 +9,7 @@ brokers: 3
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 30000, controller.socket.timeout.ms: 60000}
 workload: {name: log, producers: 2, in-flight: 4, consumers: 0, rate: 200}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 90s
 after-last-heal: 8s
 faults:

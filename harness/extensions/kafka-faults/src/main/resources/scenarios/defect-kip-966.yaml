@@ -8,6 +8,7 @@ target: target-broker
 brokers: 3
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 2, in-flight: 4, consumers: 0, rate: 200}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 22s
 faults:
   - {id: followers-cut, at: 4s, cut: {from: followers(orders-0), to: leader(orders-0)}, for: 12s}

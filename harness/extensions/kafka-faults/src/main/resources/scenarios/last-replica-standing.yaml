@@ -6,6 +6,7 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 2, in-flight: 4, consumers: 1, rate: 300}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 32s
 faults:
   - {id: followers-cut, at: 5s, cut: {from: followers(orders-0), to: leader(orders-0)}, for: 14s}

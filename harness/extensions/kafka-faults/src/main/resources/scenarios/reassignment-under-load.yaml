@@ -7,6 +7,7 @@ target: kafka:4.4.0
 brokers: 4
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 3, in-flight: 4, consumers: 2, rate: 300}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 36s
 faults:
   - {id: moved, when: {acked: 600}, reassign: {partition: orders-0, to: random}}

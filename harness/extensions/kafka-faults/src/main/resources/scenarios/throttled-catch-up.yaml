@@ -6,6 +6,7 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 3, in-flight: 8, consumers: 2, rate: 400, record-size: 400}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 2m
 after-last-heal: 8s
 faults:

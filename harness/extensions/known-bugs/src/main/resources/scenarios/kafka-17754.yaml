@@ -9,6 +9,7 @@ topics:
   - {name: invoices, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}
 workload: {name: txn, producers: 1, in-flight: 2, consumers: 2, transactors: 8, sends: 6, abort-percent: 50, rate: 400,
            producer: {request.timeout.ms: 1000, delivery.timeout.ms: 20000}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 22s
 faults:
   # Keeps a transaction with records open most of the time.

@@ -12,6 +12,7 @@ properties: {broker.session.timeout.ms: 5000, replica.lag.time.max.ms: 90000, re
 workload: {name: log, producers: 4, in-flight: 5, consumers: 3, rate: 400,
            producer: {delivery.timeout.ms: 60000, request.timeout.ms: 2000, reconnect.backoff.max.ms: 200, retry.backoff.max.ms: 200, metadata.max.age.ms: 1000},
            consumer: {reconnect.backoff.max.ms: 200, metadata.max.age.ms: 1000}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 64s
 recovery-limit: 90s
 min-acknowledged: 50

@@ -10,6 +10,7 @@ topics:
   - {name: invoices, partitions: 3, replication-factor: 1, replicas: [[1], [2], [3]], config: {min.insync.replicas: 1}}
 workload: {name: txn, producers: 1, in-flight: 2, consumers: 2, transactors: 10, sends: 6, abort-percent: 50, rate: 200,
            producer: {request.timeout.ms: 6000, delivery.timeout.ms: 20000, transaction.timeout.ms: 25000}}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 # On a busy machine the broker takes 15 s to restart, and the group must be served after that.
 time-limit: 34s
 recovery-limit: 90s

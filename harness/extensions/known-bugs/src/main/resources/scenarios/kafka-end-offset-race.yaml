@@ -13,6 +13,7 @@ workload:
   end-offset-readers: 3
   rate: 300
   consumer: {retry.backoff.ms: 5, retry.backoff.max.ms: 5}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 30s
 faults:
   - {id: elections, when: {acked: 100}, shuffle-leaders: {topic: orders, every: 500ms}, for: 22s}

@@ -8,6 +8,7 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 1, in-flight: 4, consumers: 0, rate: 100}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 24s
 faults:
   - {id: first-deposed, when: {acked: 50}, isolate: {node: 1, effect: stall}}

@@ -19,6 +19,7 @@ properties:
 topics:
   - {name: orders, replication-factor: 2}
 workload: {name: log, in-flight: 4, rate: 100}
+unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 5s
 min-acknowledged: 20
 faults:

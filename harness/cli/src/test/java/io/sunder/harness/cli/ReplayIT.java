@@ -36,6 +36,7 @@ class ReplayIT {
             topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
             properties: {replica.lag.time.max.ms: 20000, replica.socket.timeout.ms: 30000}
             workload: {name: log, producers: 1, in-flight: 8, consumers: 1, end-offset-readers: 0, rate: 300, producer: {acks: 1}}
+            unchecked-settings: [rate]
             min-acknowledged: 10
             time-limit: 6s
             faults:

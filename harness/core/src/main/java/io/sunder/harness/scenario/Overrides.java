@@ -48,7 +48,7 @@ public final class Overrides {
      * @param value a scalar or a duration, or a list or map of such values
      */
     public Overrides set(String origin, Object value, String... keys) {
-        return and(origin, root -> root.with(List.of(keys), value, origin));
+        return and(origin, root -> checking(keys[keys.length - 1], root, origin).with(List.of(keys), value, origin));
     }
 
     /** Like {@link #set}, but changes nothing if the value is empty. */
@@ -144,10 +144,26 @@ public final class Overrides {
         return and(origin, root -> {
             YamlValue changed = withoutReplaced(root, keys, entries.keySet(), replaces);
             for (Map.Entry<String, String> entry : entries.entrySet()) {
-                changed = changed.with(append(keys, entry.getKey()), entry.getValue(), origin);
+                changed = checking(entry.getKey(), changed, origin)
+                        .with(append(keys, entry.getKey()), entry.getValue(), origin);
             }
             return changed;
         });
+    }
+
+    /** Takes a name off the unchecked settings, since whoever overrides a setting asks for its effect. */
+    private static YamlValue checking(String name, YamlValue root, String origin) {
+        List<String> keys = List.of(UncheckedSettings.KEY);
+        List<String> names = root.at(keys).filter(YamlValue::isList).stream()
+                .flatMap(list -> list.list().stream())
+                .map(YamlValue::text)
+                .toList();
+        return names.contains(name)
+                ? root.with(
+                        keys,
+                        names.stream().filter(other -> !other.equals(name)).toList(),
+                        origin)
+                : root;
     }
 
     private static YamlValue withoutReplaced(

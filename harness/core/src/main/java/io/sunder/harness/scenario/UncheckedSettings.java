@@ -1,5 +1,6 @@
 package io.sunder.harness.scenario;
 
+import io.sunder.workloads.workload.Workload;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,6 +28,11 @@ public record UncheckedSettings(List<String> patterns) {
                 .anyMatch(pattern -> pattern.endsWith("*")
                         ? name.startsWith(pattern.substring(0, pattern.length() - 1))
                         : name.equals(pattern));
+    }
+
+    /** Returns whether a written rate is only an upper limit. It is no setting of Kafka, so no prefix stands for it. */
+    public boolean coversRate() {
+        return patterns.contains(Workload.RATE.key());
     }
 
     /** Returns these and further patterns. */

@@ -37,6 +37,17 @@ class OverridesTest {
     }
 
     @Test
+    void anOverriddenSettingIsChecked() {
+        Overrides both = property("a.b", "1").set("--rate", 7, "workload", "rate");
+
+        assertThat(parse("unchecked-settings: [rate, a.b, c]", both)
+                        .limits()
+                        .unchecked()
+                        .patterns())
+                .containsExactly("c");
+    }
+
+    @Test
     void theResultIsThatOfAnEditedFile() {
         String combined = "properties: {process.roles: 'broker,controller'}\n";
         String waiting = "faults: [{when: {acked: 5}, kill: 1}]\n";

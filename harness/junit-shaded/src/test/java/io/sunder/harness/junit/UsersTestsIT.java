@@ -92,6 +92,7 @@ class UsersTestsIT {
             topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
             properties: {sunder.defect: RP-14794, replica.lag.time.max.ms: 20000, replica.socket.timeout.ms: 30000}
             workload: {name: log, producers: 2, in-flight: 8, consumers: 2, rate: 400, producer: {acks: 1}}
+            unchecked-settings: [rate]
             require: contract
             """)
     static class OnADefectiveBroker {

@@ -75,7 +75,9 @@ public final class OfferedLoad {
                 report.add(new UnknownReason(
                         UnknownReason.Kind.RATE_NOT_OFFERED,
                         "vacuous: " + describe(row, load.get())
-                                + (open ? ", and no outage explains that" : "; raise or remove 'in-flight'")));
+                                + (open
+                                        ? ", and no outage explains that"
+                                        : "; raise or remove 'in-flight', or list 'rate' in 'unchecked-settings'")));
                 return;
             }
         }

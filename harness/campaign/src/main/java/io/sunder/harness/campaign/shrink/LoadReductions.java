@@ -79,9 +79,14 @@ final class LoadReductions {
                         : List.of());
     }
 
+    /** Fewer clients, or fewer sends in flight, may no longer offer the rate, which is then only an upper limit. */
     private static List<Scenario> with(Setting<Integer> setting, Scenario scenario, List<Integer> numbers) {
         return numbers.stream()
                 .map(number -> scenario.withWorkload(scenario.workload().with(setting, number)))
+                .map(reduced -> reduced.workload().hasWrittenRate()
+                                && !reduced.workload().isOpenLoop()
+                        ? reduced.withUnchecked(List.of(Workload.RATE.key()))
+                        : reduced)
                 .toList();
     }
 

@@ -73,9 +73,7 @@ public final class RunHeader {
                                 OptionalLong.of(scenario.limits().unavailable().toMillis()))
                         .with(progressLimits(scenario))
                         .requesting(
-                                load(scenario.workload()),
-                                scenario.workload().kind().witness(),
-                                RequestedCleanup.topics(scenario))
+                                load(scenario), scenario.workload().kind().witness(), RequestedCleanup.topics(scenario))
                         .withEnd(),
                 Optional.empty(),
                 Optional.of(provenance));
@@ -111,7 +109,10 @@ public final class RunHeader {
      * Returns the share of the rate that the history shows as sends. Each offset committer takes up to two permits a
      * second. An application's aborted input is no send, nor is input that goes elsewhere, and a file may end early.
      */
-    private static Optional<HistoryHeader.Load> load(WorkloadSettings workload) {
+    private static Optional<HistoryHeader.Load> load(Scenario scenario) {
+        WorkloadSettings workload = scenario.workload();
+        boolean required =
+                workload.hasWrittenRate() && !scenario.limits().unchecked().coversRate();
         int percent = workload.application().stream()
                 .flatMap(application -> application.inputs().stream())
                 .mapToInt(input -> input.topic()
@@ -123,7 +124,7 @@ public final class RunHeader {
         long sends = workload.get(Workload.RATE) - 2L * workload.get(TxnWorkload.OFFSET_COMMITTERS);
         return Optional.of(sends * percent / 100)
                 .filter(rate -> rate > 0)
-                .map(rate -> new HistoryHeader.Load(rate, workload.isOpenLoop(), workload.hasWrittenRate()));
+                .map(rate -> new HistoryHeader.Load(rate, workload.isOpenLoop(), required));
     }
 
     public static boolean isIdempotent(Scenario scenario) {
