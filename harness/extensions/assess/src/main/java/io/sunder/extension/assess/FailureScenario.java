@@ -105,7 +105,7 @@ final class FailureScenario {
                 && (needed.stream().anyMatch(Selector::isFollower) || failure.aimsAt(Weakness.UNCLEAN_ELECTIONS))) {
             return Optional.of("no partition has a follower");
         } else if (failure.failsZone() && trial.zone().isEmpty()) {
-            return Optional.of("the files do not put the nodes into several zones");
+            return Optional.of("neither the files nor --zones spread the nodes over zones");
         } else if (base.workload().kind().coordinatorTopics().isEmpty()
                 && needed.stream().anyMatch(Selector.ByCoordinator.class::isInstance)) {
             return Optional.of("the workload has no consumer group");
