@@ -65,8 +65,8 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
             paramLabel = "FAILURE",
             split = ",",
             description =
-                    "The failures to survive without a loss or a lasting outage (default: those of one node or disk, and"
-                            + " those whose loss other settings prevent).")
+                    "The failures to survive without a loss or a lasting outage (default: those of one node or disk,"
+                            + " and those whose loss other settings prevent).")
     private List<String> required = new ArrayList<>();
 
     @Option(

@@ -136,15 +136,15 @@ final class FailureScenario {
     List<Note> remarks() {
         List<Note> remarks = new ArrayList<>();
         if (sparesOnlyMetadataLog()) {
-            remarks.add(
-                    new Note(
-                            Note.Kind.UNTESTED,
-                            "the loss of the metadata log, which the run spares; without it, fewer than three controllers lose all topics"));
+            remarks.add(new Note(
+                    Note.Kind.UNTESTED,
+                    "the loss of the metadata log, which the run spares; without it,"
+                            + " fewer than three controllers lose all topics"));
         } else if (stopsEphemeralQuorum()) {
-            remarks.add(
-                    new Note(
-                            Note.Kind.UNTESTED,
-                            "the loss of the controllers' ephemeral disks, which the run spares; it would lose all topics, so give them persistent storage"));
+            remarks.add(new Note(
+                    Note.Kind.UNTESTED,
+                    "the loss of the controllers' ephemeral disks, which the run spares; it would"
+                            + " lose all topics, so give them persistent storage"));
         } else if (emptiesVoter()) {
             remarks.add(new Note(
                     Note.Kind.ASSUMED,
@@ -266,7 +266,7 @@ final class FailureScenario {
     }
 
     /**
-     * Returns the settings that the run itself keeps from having an effect: the nodes' defaults that its topics replace.
+     * Returns the settings that have no effect because of the run itself: the nodes' defaults that its topics replace.
      * A failure with clients of its own leaves the check of all settings to the other failures.
      */
     private List<String> unchecked() {

@@ -62,9 +62,9 @@ final class Commands {
                     && arguments(statement, "--topic").findAny().isPresent()) {
                 readTopic(statement);
             } else {
-                if (TopicCreation.isIn(statement.value())) {
+                if (UnreadTopics.isIn(statement.value())) {
                     deployment.notes.untested(
-                            TopicCreation.unread("a command of " + container.name(), container.origin()));
+                            UnreadTopics.describe("a command of " + container.name(), container.origin()));
                 }
                 Map<String, DeclaredSetting> options = options(statement);
                 if (node.isPresent() || statement.value().contains("--add-config")) {

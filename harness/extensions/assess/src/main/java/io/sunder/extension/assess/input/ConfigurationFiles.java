@@ -147,7 +147,7 @@ public final class ConfigurationFiles {
             notes.ignored("faults, require, contract, expect", "the scenario gives only the configuration");
         }
         Map<String, DeclaredSetting> ofNodes = declared(scenario.cluster().properties(), file);
-        scenario.topics().forEach(topic -> Retention.note(declared(topic.config(), file), ofNodes, notes));
+        scenario.topics().forEach(topic -> ShortRetention.note(declared(topic.config(), file), ofNodes, notes));
         return new Configuration(
                 scenario, zonesOf(scenario, notes), Set.of(), Optional.empty(), Map.of(), notes.list());
     }

@@ -89,8 +89,8 @@ final class ContainerReader {
             long found = deployment.topics.size() + deployment.notes.countUntested();
             readApplication(others, likeNode ? Map.of() : container.environment());
             if (found == deployment.topics.size() + deployment.notes.countUntested()
-                    && TopicCreation.isPossibleIn(container, lifetime == Lifetime.JOB && !likeNode, commands)) {
-                deployment.notes.untested(TopicCreation.unread(container.name(), container.origin()));
+                    && UnreadTopics.isPossibleIn(container, lifetime == Lifetime.JOB && !likeNode, commands)) {
+                deployment.notes.untested(UnreadTopics.describe(container.name(), container.origin()));
             }
         }
         return Optional.empty();

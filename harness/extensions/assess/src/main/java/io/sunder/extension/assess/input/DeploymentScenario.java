@@ -205,7 +205,7 @@ final class DeploymentScenario {
         brokers.stream()
                 .map(Node::settings)
                 .distinct()
-                .forEach(broker -> configs.forEach(topic -> Retention.note(topic, broker, notes)));
+                .forEach(broker -> configs.forEach(topic -> ShortRetention.note(topic, broker, notes)));
     }
 
     private List<Topic> declaredTopics() {

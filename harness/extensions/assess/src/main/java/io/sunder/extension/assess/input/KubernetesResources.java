@@ -53,8 +53,8 @@ final class KubernetesResources {
                     .map(found -> YamlPath.flattened(kind, found))
                     .orElse(Map.of());
             boolean hasClient = new ApplicationSettings(deployment).add(spec, kind.contains("Kafka"));
-            if (TopicCreation.isPossibleIn(kind, spec.keySet())) {
-                deployment.notes.untested(TopicCreation.unread("the " + kind, resource.location()));
+            if (UnreadTopics.isPossibleIn(kind, spec.keySet())) {
+                deployment.notes.untested(UnreadTopics.describe("the " + kind, resource.location()));
             } else if (!hasClient) {
                 deployment.notes.ignored(kind, "other resources");
             }

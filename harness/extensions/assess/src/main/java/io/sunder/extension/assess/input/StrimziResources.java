@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 final class StrimziResources {
 
-    /** The prefixes of Kafka's settings that the operator drops from {@code config}; see its {@code KafkaClusterSpec}. */
+    /** The prefixes of Kafka's settings that Strimzi drops from {@code config}; see its {@code KafkaClusterSpec}. */
     private static final Pattern FORBIDDEN = Pattern.compile("(?i)listeners|(advertised|broker|listener|controller)\\."
             + "|inter\\.broker\\.listener\\.name|node\\.id|process\\.roles|(metadata\\.|cordoned\\.)?log\\.dir");
 

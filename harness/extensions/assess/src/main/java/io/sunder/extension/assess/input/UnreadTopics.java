@@ -5,12 +5,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Recognizes the parts of a user's files that may create topics in a way that cannot be read. */
-final class TopicCreation {
+final class UnreadTopics {
 
     /** Calls of the admin client, and the tools that manage topics. */
-    private static final Pattern CALL = Pattern.compile(
-            "(?i)NewTopic|\\.create_?topics?\\(|topicctl|jikkou|julie-?ops"
-                    + "|kafka-gitops|kafka-topics.*--create|\\b(rpk|kaf|kafkactl|confluent)\\b.*\\b(topic create|create topic)");
+    private static final Pattern CALL = Pattern.compile("(?i)NewTopic|\\.create_?topics?\\(|topicctl|jikkou|julie-?ops"
+            + "|kafka-gitops|kafka-topics.*--create"
+            + "|\\b(rpk|kaf|kafkactl|confluent)\\b.*\\b(topic create|create topic)");
 
     /** Names such as {@code create_topics.py}, {@code TOPICS_TO_CREATE} or {@code topics.yaml}. */
     private static final Pattern NAME = Pattern.compile("(?i)(?<!auto[._-]?)(create|init|setup|provision)[._-]?"
@@ -22,7 +22,7 @@ final class TopicCreation {
     /** Kafka's tools that prepare a cluster in other ways. */
     private static final String OTHER_TOOLS = "kafka-(acls|configs|storage|features|console-)";
 
-    private TopicCreation() {}
+    private UnreadTopics() {}
 
     /** Returns whether a statement of a command or a script creates topics. */
     static boolean isIn(String statement) {
@@ -59,7 +59,7 @@ final class TopicCreation {
     }
 
     /** Returns the text of the {@linkplain Note.Kind#UNTESTED note} on such a part. */
-    static String unread(String part, String origin) {
+    static String describe(String part, String origin) {
         return part + " at " + origin + " may create topics, which were not tested; assess a copy of the files without"
                 + " it, and with its topics in Strimzi's KafkaTopic or in 'kafka-topics --create'";
     }

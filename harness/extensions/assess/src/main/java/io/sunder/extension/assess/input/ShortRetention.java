@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.apache.commons.lang3.math.NumberUtils;
 
 /** Notes a retention that may delete records before a consumer has recovered. No run lasts long enough to show that. */
-final class Retention {
+final class ShortRetention {
 
     private static final long MAX_SHORT_MS = Duration.ofHours(1).toMillis();
 
@@ -19,7 +19,7 @@ final class Retention {
     private static final Map<String, Long> MS_PER_UNIT =
             Map.of("log.retention.minutes", 60_000L, "log.retention.hours", 3_600_000L);
 
-    private Retention() {}
+    private ShortRetention() {}
 
     /** Notes the short limits of a topic on one broker. */
     static void note(Map<String, DeclaredSetting> topic, Map<String, DeclaredSetting> broker, Notes notes) {
@@ -36,8 +36,9 @@ final class Retention {
         long value = NumberUtils.toLong(limit.getValue().value(), -1);
         if (value >= 0 && value <= maxShort / MS_PER_UNIT.getOrDefault(limit.getKey(), 1L)) {
             notes.untested(
-                    "the short " + limit.getKey() + " at " + limit.getValue().origin() + ", which may delete"
-                            + " records before they are consumed; raise it or, if you accept that, assess a copy without it");
+                    "the short " + limit.getKey() + " at " + limit.getValue().origin() + ""
+                            + ", which may delete records before they are consumed;"
+                            + " raise it or, if you accept that, assess a copy without it");
         }
     }
 
