@@ -78,6 +78,23 @@ class BlamedCausesTest {
         assertThat(cause.timeNanos()).isGreaterThanOrEqualTo(5_000_000_000L);
     }
 
+    @Test
+    void aSendThatOutlastsAnElectionIsLostByTheNextOne() {
+        Verdict verdict = check("""
+                header acks=1
+                controller: a 1 epoch=0 isr=1,2,3
+                1: send a 10
+                controller: a 2 epoch=1 isr=2,3
+                observer: a 2 leo=0 hw=0 epoch=1 leader
+                observer: a 1 leo=0 hw=0 epoch=1 follower
+                1: ok 0
+                controller: a 3 epoch=2 isr=3
+                observer: a 3 leo=0 hw=0 epoch=2 leader
+                """ + FINAL_READ);
+
+        assertThat(cause(verdict).epoch()).hasValue(2);
+    }
+
     /** Record 11 is sent after the first election. The winner's log shows whether it or the deposed leader got it. */
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2"})

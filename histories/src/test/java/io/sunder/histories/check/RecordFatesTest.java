@@ -81,8 +81,11 @@ class RecordFatesTest extends HistoryCases {
     @ParameterizedTest
     @ValueSource(strings = {"", READ_BEFORE})
     void aLossWhoseExcuseIsUndecidedIsCountedAndNamedAsLost(String earlierRead) {
-        Verdict verdict = HistoryCheck.check(write(UNCLEAN + THREE + earlierRead + REUSED + READ_AFTER));
+        String history = UNCLEAN + THREE + earlierRead + REUSED + READ_AFTER;
+        Verdict verdict = verdict(history);
 
+        assertThat(HistoryCheck.check(write(history)).guarantees().records().forbidden())
+                .isEqualTo(2);
         assertThat(verdict.outcome()).isEqualTo(Outcome.UNKNOWN);
         assertThat(verdict.guarantees().records())
                 .isEqualTo(new RecordCounts(5, 2, 0, earlierRead.isEmpty() ? 0 : 2, 0));

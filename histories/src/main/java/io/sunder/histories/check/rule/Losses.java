@@ -52,7 +52,7 @@ public final class Losses {
                         .stream()
                                 .filter(truncation -> mayRemove(truncation, row, detectedEvent))
                                 .sorted(Comparator.comparing(Truncation::reversible)
-                                        .thenComparing(truncation -> mayBeWrittenByWinner(truncation.election(), row)))
+                                        .thenComparing(truncation -> mayBeWrittenByWinner(truncation, row)))
                                 .map(truncation -> truncation.removalOf(committedEvent(
                                         row, truncation.election().earliestEvent()))))
                 .or(() -> committed && !truncations.lossy().isEmpty()
@@ -62,12 +62,15 @@ public final class Losses {
     }
 
     /**
-     * A record that is sent after an election usually goes to the winner. It went to the deposed leader if the winner's
-     * log had passed its offset before the send, or had not reached it after the acknowledgement.
+     * The winner of an election has usually written a record that was sent after it, or that was acknowledged after the
+     * deposed leader had stepped down. It has not if its log had passed the record's offset before the send, or had not
+     * reached it after the acknowledgement.
      */
-    private boolean mayBeWrittenByWinner(Election election, int row) {
-        if (election.observedEvent() >= records.invoked(row) || !records.ackedWithOffset(row)) {
-            return election.observedEvent() < records.invoked(row);
+    private boolean mayBeWrittenByWinner(Truncation truncation, int row) {
+        Election election = truncation.election();
+        boolean sentAfter = election.observedEvent() < records.invoked(row);
+        if (!records.ackedWithOffset(row) || !(sentAfter || truncation.latestEvent() < records.completed(row))) {
+            return sentAfter;
         }
         PartitionTimeline timeline = partition.timeline();
         int epoch = election.after().epoch();
