@@ -31,6 +31,7 @@ import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalySelector;
+import io.sunder.histories.verdict.Warning.Advice;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -203,7 +204,7 @@ final class ReplayCommand implements Callable<Integer> {
         try {
             saved.recordConfirmation(reproduction.symptom(), reproduction.rate());
         } catch (SunderException e) {
-            console.note("the result was not saved with the original run: " + e.getMessage());
+            console.note(Advice.HOUSEKEEPING.of("the result was not saved with the original run: " + e.getMessage()));
         }
     }
 
@@ -280,11 +281,12 @@ final class ReplayCommand implements Callable<Integer> {
         /** Prepares the runtime, and says how the replays will differ from the run. */
         void prepare(SavedRun saved, Console console) {
             if (saved.modified() && saved.simulated().isPresent()) {
-                console.note(
-                        "--property changes the scenario, so this neither replays the run exactly nor confirms it");
+                console.note(Advice.METHOD.of(
+                        "--property changes the scenario, so this neither replays the run exactly nor confirms it"));
             }
             saved.omittedFaults()
-                    .forEach(id -> console.note("the fault '" + id + "' is omitted: only a simulation can inject it"));
+                    .forEach(id -> console.note(Advice.ALSO_DECIDED.of(
+                            "the fault '" + id + "' is omitted: only a simulation can inject it")));
             if (saved.schedule().concrete().startsNodes()) {
                 saved.runtime().prepare(console);
             }

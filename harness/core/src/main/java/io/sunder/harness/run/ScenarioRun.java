@@ -40,6 +40,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.RunHeading;
 import io.sunder.histories.history.event.ObserverEvent.Source;
+import io.sunder.histories.verdict.Warning.Advice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -132,8 +133,10 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
                         watched,
                         RunWorkload.pollRate(scenario),
                         run.clock()::nanoTime)) {
-            Optional<RunGroups> groups =
-                    cleansUp ? Optional.of(new RunGroups(admin, scenario, run.console()::note)) : Optional.empty();
+            Optional<RunGroups> groups = cleansUp
+                    ? Optional.of(
+                            new RunGroups(admin, scenario, text -> run.console().note(Advice.HOUSEKEEPING.of(text))))
+                    : Optional.empty();
             try {
                 recordHistory(new TopicSetup(run, bed, admin, topics, observer), clients, controller, listener);
             } finally {
@@ -228,11 +231,12 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
             try {
                 if (!topics.delete(topic)) {
                     run.console()
-                            .note("the topic " + topic
-                                    + " was not deleted: it has been recreated, and is not the run's");
+                            .note(Advice.HOUSEKEEPING.of("the topic " + topic
+                                    + " was not deleted: it has been recreated, and is not the run's"));
                 }
             } catch (RunException e) {
-                run.console().note(e.getMessage() + "; the run created it, so delete it manually");
+                run.console()
+                        .note(Advice.HOUSEKEEPING.of(e.getMessage() + "; the run created it, so delete it manually"));
             }
         }
     }

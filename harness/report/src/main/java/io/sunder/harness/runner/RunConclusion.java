@@ -21,6 +21,7 @@ import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.histories.verdict.Warning.Advice;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -146,7 +147,7 @@ final class RunConclusion {
                 RunResult result = RunResult.of(directory, checked);
                 report(checked, result);
                 if (verdict.outcome() == Outcome.INVALID) {
-                    console.note("the run was aborted: " + problem.getMessage());
+                    console.note(Advice.ALSO_DECIDED.of("the run was aborted: " + problem.getMessage()));
                     return result;
                 }
             } catch (HistoryException e) {

@@ -18,6 +18,7 @@ import io.sunder.harness.runtime.process.OrphanGuard;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import io.sunder.workloads.time.Clock;
@@ -178,7 +179,7 @@ public final class UpListener implements RunListener, AutoCloseable {
                 && !live.scenario().faults().isEmpty()) {
             pastLimit = true;
             live.scenario().faults().forEach(fault -> live.nemesis().heal(fault.id()));
-            console.note(elapsed, "the scenario's time limit has passed; the cluster stays up");
+            console.note(elapsed, Advice.METHOD.of("the scenario's time limit has passed; the cluster stays up"));
         }
         boolean done = parts.get().commands().quitRequested()
                 || process.filter(running -> !running.isAlive()).isPresent();

@@ -1,6 +1,7 @@
 package io.sunder.harness.io.console;
 
 import io.sunder.histories.verdict.Printable;
+import io.sunder.histories.verdict.Warning;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -134,7 +135,7 @@ public final class Console implements AutoCloseable {
     }
 
     /**
-     * Passes the messages of {@link #note(String)} to a receiver instead of printing them, and returns this console.
+     * Passes the lines of {@link #note(Warning)} to a receiver instead of printing them, and returns this console.
      */
     public synchronized Console withNotesTo(Consumer<String> receiver) {
         noteReceiver = Optional.of(receiver);
@@ -229,13 +230,13 @@ public final class Console implements AutoCloseable {
     }
 
     /** Prints a permanent line with the label {@code note}, even if the console is quiet. */
-    public synchronized void note(String message) {
-        noteReceiver.ifPresentOrElse(receiver -> receiver.accept(message), () -> result("note      " + message));
+    public synchronized void note(Warning warning) {
+        noteReceiver.orElse(this::result).accept("note      " + warning.text());
     }
 
     /** Prints a note in the form of an {@link #event}, even if the console is quiet. */
-    public void note(Duration at, String message) {
-        result(highlighted(at, "note    " + message));
+    public void note(Duration at, Warning warning) {
+        result(highlighted(at, "note    " + warning.text()));
     }
 
     /**

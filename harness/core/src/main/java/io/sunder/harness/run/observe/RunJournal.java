@@ -17,6 +17,7 @@ import io.sunder.histories.history.event.ObserverEvent;
 import io.sunder.histories.history.event.ObserverEvent.Source;
 import io.sunder.histories.history.event.PartitionReport;
 import io.sunder.histories.history.write.HistoryRecorder;
+import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.time.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,7 +98,7 @@ public final class RunJournal implements AutoCloseable {
                 origin,
                 this::nextIndex,
                 checksum -> recorder.record(new NemesisEvent.TraceCompleted(checksum)),
-                console::note,
+                text -> console.note(Advice.ALSO_DECIDED.of(text)),
                 this::lostEvidence);
     }
 
@@ -156,7 +157,7 @@ public final class RunJournal implements AutoCloseable {
 
     /** Records that a partition no longer exists. */
     public void gone(String partition) {
-        console.note(partition + " is gone: the cluster reports that it does not exist");
+        console.note(Advice.OBSERVATION.of(partition + " is gone: the cluster reports that it does not exist"));
         flushStates();
         observed(Source.CLUSTER, Map.of(new PartitionName(partition), new PartitionReport.Gone()));
     }
@@ -206,7 +207,7 @@ public final class RunJournal implements AutoCloseable {
     public void suspended(SuspensionDetector.Gap gap) {
         suspensions.incrementAndGet();
         recorder.record(gap.event());
-        console.note(elapsed(), gap.describe());
+        console.note(elapsed(), Advice.OBSERVATION.of(gap.describe()));
     }
 
     /** Returns how often the harness has been suspended. */
@@ -222,7 +223,7 @@ public final class RunJournal implements AutoCloseable {
     /** Records and prints, once, that an observer has failed. */
     synchronized void lostEvidence(String problem) {
         if (!closed && losses.add(problem)) {
-            console.note(problem);
+            console.note(Advice.ALSO_DECIDED.of(problem));
             recorder.record(MissingEvidence.ofObserver(problem));
         }
     }

@@ -18,6 +18,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.event.NodeEvent;
+import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +50,7 @@ public final class FailedStartException extends ClusterException {
         try (RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
             faults.writeTo(journal::fault);
             nodeEvents.forEach(journal::node);
-            console.note(getMessage());
+            console.note(Advice.ALSO_DECIDED.of(getMessage()));
             journal.note(NoteKind.NEVER_READY, List.of(summary));
             new ServerLogs(
                             directory.path(),

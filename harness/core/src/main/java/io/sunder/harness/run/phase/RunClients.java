@@ -15,6 +15,7 @@ import io.sunder.harness.run.plan.UnknownSettings;
 import io.sunder.harness.runtime.process.OrphanGuard;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
+import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.adapter.AdapterHello;
 import io.sunder.workloads.adapter.ProgramClients;
 import io.sunder.workloads.client.GroupProtocol;
@@ -76,7 +77,7 @@ public final class RunClients implements AutoCloseable {
                             ? SecretSettings.maskedText(message)
                             : "more client program errors occurred; see sunder.log";
                     journal.ifPresent(open -> {
-                        console.note("client: " + note);
+                        console.note(Advice.ALSO_DECIDED.of("client: " + note));
                         open.note(NoteKind.CLIENT, List.of(note));
                     });
                 }

@@ -24,6 +24,7 @@ import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
 import io.sunder.histories.history.event.RecoveryReport;
 import io.sunder.histories.history.event.RecoveryReport.PartitionStatus;
+import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.time.Clock;
 import io.sunder.workloads.workload.FinalReader;
 import io.sunder.workloads.workload.FinalReader.PartitionExtent;
@@ -186,7 +187,7 @@ final class RunEnd {
         journal.recorder().record(report);
         noteUnrecovered("not recovered: ", report);
         if (!problems.isEmpty()) {
-            problems.forEach(console::note);
+            problems.forEach(text -> console.note(Advice.ALSO_DECIDED.of(text)));
             journal.note(NoteKind.RECOVERY, problems);
         } else if (report.unrecovered().isEmpty()
                 && !report.isStarting()
@@ -201,7 +202,7 @@ final class RunEnd {
         try {
             bed.mesh().resetAll();
         } catch (LinkException e) {
-            console.note(e.getMessage());
+            console.note(Advice.ALSO_DECIDED.of(e.getMessage()));
         }
     }
 
@@ -211,7 +212,8 @@ final class RunEnd {
         console.progress("recovered; waiting for every client to advance");
         List<PendingClient> pending = progress.await(workload.trackProgress());
         if (!stop.isRequested()) {
-            pending.forEach(client -> console.note("no progress after recovery: " + client.describe()));
+            pending.forEach(
+                    client -> console.note(Advice.ALSO_DECIDED.of("no progress after recovery: " + client.describe())));
             journal.recorder().record(new ClientsAwaited(pending));
         }
     }
@@ -272,9 +274,10 @@ final class RunEnd {
         List<PartitionStatus> unrecovered = report.unrecovered();
         unrecovered.stream()
                 .limit(MAX_LISTED_PARTITIONS)
-                .forEach(partition -> console.note(prefix + partition.describe()));
+                .forEach(partition -> console.note(Advice.ALSO_DECIDED.of(prefix + partition.describe())));
         if (unrecovered.size() > MAX_LISTED_PARTITIONS) {
-            console.note(prefix + (unrecovered.size() - MAX_LISTED_PARTITIONS) + " more partitions");
+            console.note(
+                    Advice.ALSO_DECIDED.of(prefix + (unrecovered.size() - MAX_LISTED_PARTITIONS) + " more partitions"));
         }
     }
 

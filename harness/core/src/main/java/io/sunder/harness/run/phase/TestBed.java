@@ -31,6 +31,7 @@ import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.runtime.ClusterRequest;
 import io.sunder.harness.runtime.LinkedCluster;
+import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.client.BrokerConnection;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -222,7 +223,7 @@ public final class TestBed implements AutoCloseable {
             if (cluster.target().jvm().isEmpty() && broker.disconnectsOnLatestApiVersions()) {
                 String remedy = mesh.links().isEmpty() ? "" : "; the links downgrade the request";
                 String problem = "the target disconnects on the newest ApiVersions request, which violates KIP-511";
-                run.console().note(problem + remedy);
+                run.console().note(Advice.METHOD.of(problem + remedy));
                 mesh.downgradeApiVersionsRequests();
             }
         }

@@ -3,6 +3,7 @@ package io.sunder.harness.run.plan;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.time.Clock;
 import java.io.IOException;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public record RunContext(
             writer.run();
         } catch (IOException | RuntimeException e) {
             LoggerFactory.getLogger(RunContext.class).warn("{} could not be saved", description, e);
-            console.note(description + " could not be saved: " + e);
+            console.note(Advice.HOUSEKEEPING.of(description + " could not be saved: " + e));
         }
     }
 }

@@ -11,6 +11,7 @@ import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.runtime.LinkedCluster;
 import io.sunder.harness.runtime.process.ProcessRuntime;
+import io.sunder.histories.verdict.Warning.Advice;
 import java.util.Optional;
 
 /** Runs the nodes and their link engines in containers. */
@@ -88,10 +89,12 @@ public final class ContainerRuntime implements ClusterRuntime {
                 spec.target(), spec.faultSupport(), request.engine().inContainers(), request.images());
         DockerDaemon daemon = DockerDaemon.connect();
         daemon.requireConsentToPublish(System.getenv());
-        Images images = ImageFinder.pulling(daemon, console::progress).find(needed, console::note);
+        Images images = ImageFinder.pulling(daemon, console::progress)
+                .find(needed, text -> console.note(Advice.METHOD.of(text)));
         console.detail("runtime   docker: " + daemon.version() + ", " + images.describe());
         if (daemon.publishesOnAllAddresses()) {
-            console.note("the ports of the brokers and the link engines are open on all addresses of " + daemon.host());
+            console.note(Advice.METHOD.of(
+                    "the ports of the brokers and the link engines are open on all addresses of " + daemon.host()));
         }
         return new Plan(daemon, images);
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.Console.Verbosity;
+import io.sunder.histories.verdict.Warning.Advice;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -115,7 +116,7 @@ class ConsoleTest {
         console.progress("progress");
         console.print("line");
         console.detail("detail");
-        console.note("");
+        console.note(Advice.METHOD.of(""));
         console.result("result");
 
         assertEquals(expected, printed().strip().replaceAll("\\s+", " "));
@@ -131,8 +132,8 @@ class ConsoleTest {
     void aQuietConsolePrintsItsOwnNotesAndThoseOfAWorker() {
         Console quiet = console(false).withVerbosity(Verbosity.QUIET);
         quiet.event(Duration.ofSeconds(1), "begin   kill");
-        quiet.note(Duration.ofSeconds(2), "suspended");
-        console(false).withNotesTo(quiet::note).note("ignored property");
+        quiet.note(Duration.ofSeconds(2), Advice.OBSERVATION.of("suspended"));
+        console(false).withNotesTo(quiet::result).note(Advice.METHOD.of("ignored property"));
 
         assertEquals("     2.0 s  note    suspended\nnote      ignored property\n", printed());
     }

@@ -19,6 +19,7 @@ import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.histories.verdict.Warning.Advice;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -154,8 +155,8 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
                         || !configuration.scenario().cluster().security().equals(Security.NONE)
                 ? Optional.of("a simulation has neither TLS, SASL nor a real Toxiproxy")
                 : Runtimes.forExactReplay().whyUnavailable(console::progress);
-        obstacle.ifPresent(reason -> console.note(
-                "using " + choice.orDefault().nodes() + ", which takes longer than simulation: " + reason));
+        obstacle.ifPresent(reason -> console.note(Advice.METHOD.of(
+                "using " + choice.orDefault().nodes() + ", which takes longer than simulation: " + reason)));
         return choice.on(obstacle.isEmpty() ? Runtimes.forExactReplay() : choice.orDefault());
     }
 

@@ -241,7 +241,7 @@ final class SimulatedRun {
         switch (message.kind()) {
             case PROGRESS -> console.progress(message.text());
             case DETAIL -> console.detail(message.text());
-            case NOTE -> console.note(message.text());
+            case NOTE -> console.result(message.text());
             default -> console.print(message.text());
         }
     }

@@ -32,6 +32,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.application.Application;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +99,8 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
                 List<RunItem> run = List.of(RunItem.of(first.verdict()));
                 Decision withoutCrash = Decision.of(keepFaults ? options.withSkipped(run) : run);
                 if (withoutCrash.result() != Result.PASSED) {
-                    console.note("no crash was tried, because the run is not valid without one");
+                    console.note(
+                            Advice.ALSO_DECIDED.of("no crash was tried, because the run is not valid without one"));
                     new RunOutput(console, first, withoutCrash).printVerdict();
                     RunOutput.printSequel(console, first.directory(), first.verdict());
                     return shutdown.exitWith(ExitCode.of(withoutCrash));
@@ -144,7 +146,7 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
                 || !CrashSweep.needsLongerSlowSends(settings.scenario(), result.directory())) {
             return result;
         }
-        console.note("the application rarely commits offsets, so its sends must be slow for longer");
+        console.note(Advice.METHOD.of("the application rarely commits offsets, so its sends must be slow for longer"));
         return runs.execute(
                 settings(written, options.runtime.choice().on(settings.runtime()), SweepSchedule.LONG_SLOW_TIME),
                 announce);
@@ -163,7 +165,7 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
         } catch (ScenarioException | UsageException e) {
             obstacle = Optional.of("this application cannot be simulated, and --runtime simulation says why");
         }
-        console.note("using real nodes, which takes longer than simulation: " + obstacle.get());
+        console.note(Advice.METHOD.of("using real nodes, which takes longer than simulation: " + obstacle.get()));
         return Optional.empty();
     }
 

@@ -31,6 +31,7 @@ import io.sunder.harness.runner.ReportFile;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.application.Application;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,8 +177,9 @@ public final class CrashSweep {
     /** Says that earlier results are reused, since the job's identity does not cover all code of the application. */
     private void noteEarlierResults() {
         if (!file.read().isEmpty()) {
-            console.note(file.latest().size() + " results of an interrupted command count; name the scenario instead"
-                    + " if the code has changed");
+            console.note(Advice.METHOD.of(
+                    file.latest().size() + " results of an interrupted command count; name the scenario instead"
+                            + " if the code has changed"));
         }
     }
 

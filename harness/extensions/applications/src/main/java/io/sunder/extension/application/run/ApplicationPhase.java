@@ -17,6 +17,7 @@ import io.sunder.histories.history.event.ApplicationEvent.ResultsUnavailable;
 import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.write.HistoryRecorder;
+import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.Output;
 import io.sunder.workloads.application.StoredRecord;
@@ -176,7 +177,7 @@ final class ApplicationPhase {
     private void record(Outcome outcome) throws ListingException, InterruptedException {
         history.record(outcome.catchUp());
         outcome.catchUp().problem().ifPresent(problem -> {
-            run.console().note("the application did not catch up: " + problem);
+            run.console().note(Advice.ALSO_DECIDED.of("the application did not catch up: " + problem));
             running.logTail().lines().forEach(run.console()::print);
         });
         if (outcome.listings().isEmpty()) {
@@ -213,7 +214,7 @@ final class ApplicationPhase {
         try {
             Results.chunks(ResultSet.ELSEWHERE, 0, reader.elsewhere()).forEach(history::record);
         } catch (ListingException | KafkaException e) {
-            run.console().note(String.valueOf(e.getMessage()));
+            run.console().note(Advice.HOUSEKEEPING.of(String.valueOf(e.getMessage())));
         }
     }
 

@@ -7,6 +7,7 @@ import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.link.trace.InstanceActivity.Snapshot;
 import io.sunder.harness.run.plan.RunContext;
+import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.Application.Program;
 import io.sunder.workloads.application.Application.Service;
@@ -118,7 +119,9 @@ final class ApplicationStart {
                         List.of(STANDBY_TIMEOUT, run.settings().readyTimeout().dividedBy(2))));
         await(() ->
                 diagnosis.mayBeStarting(activity()).filter(any -> running.now().compareTo(deadline) < 0));
-        diagnosis.mayBeStarting(activity()).ifPresent(idle -> run.console().note(idle + "; it is taken for a standby"));
+        diagnosis
+                .mayBeStarting(activity())
+                .ifPresent(idle -> run.console().note(Advice.METHOD.of(idle + "; it is taken for a standby")));
     }
 
     /**
