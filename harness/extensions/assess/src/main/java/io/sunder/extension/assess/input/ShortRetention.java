@@ -36,7 +36,7 @@ final class ShortRetention {
         long value = NumberUtils.toLong(limit.getValue().value(), -1);
         if (value >= 0 && value <= maxShort / MS_PER_UNIT.getOrDefault(limit.getKey(), 1L)) {
             notes.untested(
-                    "the short " + limit.getKey() + " at " + limit.getValue().origin() + ""
+                    "the short " + limit.getKey() + " at " + limit.getValue().origin()
                             + ", which may delete records before they are consumed;"
                             + " raise it or, if you accept that, assess a copy without it");
         }
