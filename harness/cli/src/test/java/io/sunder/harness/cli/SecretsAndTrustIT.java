@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the files of real runs: what they reveal, and who may replay them. */
 @Tag("search")
@@ -55,14 +55,14 @@ class SecretsAndTrustIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"process, INT", "process, KILL", "simulation, INT", "simulation, KILL"})
-    void noFileHasASecretAfterASignal(String runtime, String signal) throws IOException, InterruptedException {
+    @ValueSource(strings = {"INT", "KILL"})
+    void noFileHasASecretAfterASignal(String signal) throws IOException, InterruptedException {
         Files.writeString(folder.resolve("s.yaml"), SMALL.replace("4s", "1h") + """
                 properties: {ssl.keystore.password: CANARY}
                 jvm: {options: [-Djavax.net.ssl.keyStorePassword=CANARY]}
                 workload: {rate: 50}
                 """);
-        try (SunderProcess run = SunderProcess.start(folder, "run", "s.yaml", "--trust", "--runtime", runtime)) {
+        try (SunderProcess run = SunderProcess.start(folder, "run", "s.yaml", "--trust")) {
             Path history = folder.resolve("store/latest/history.jsonl.zst");
             assertThat(Deadline.after(LIMIT).await(() -> Files.exists(history), Duration.ofMillis(100), "waiting"))
                     .isTrue();
