@@ -20,9 +20,9 @@ import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * Collects the reasons why a history cannot be valid even without a violation; see {@link UnknownReason.Kind}.
@@ -53,9 +53,11 @@ final class UnknownReasons {
             unknown.notes(NoteKind.NEVER_READY, notes);
             return unknown.reasons;
         }
-        Stream.of(NoteKind.values()).forEach(kind -> unknown.notes(kind, notes));
+        // A failed recovery follows the faults, which may explain it.
+        EnumSet.complementOf(EnumSet.of(NoteKind.RECOVERY)).forEach(kind -> unknown.notes(kind, notes));
         unknown.traffic(!new TestedDumps(checked).isEmpty());
         unknown.faults();
+        unknown.notes(NoteKind.RECOVERY, notes);
         if (history.requiresFinalRead()) {
             unknown.finalRead(checked);
         }

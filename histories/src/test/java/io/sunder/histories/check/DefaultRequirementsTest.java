@@ -219,8 +219,13 @@ class DefaultRequirementsTest extends HistoryCases {
 
     @Test
     void aRecordThatRetentionMayHaveDeletedIsNoProvenLoss() {
-        String history = "header acks=1 retention=limited\n1: send a 10 @ 0\n1: send a 11 @ 1\n"
-                + "2: assign-beginning a\n2: read a 1=11\n";
+        String history = """
+                header acks=1 retention=limited
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                2: assign-beginning a
+                2: read a 1=11
+                """;
 
         assertThat(check(history).outcome()).isNotEqualTo(Outcome.INVALID);
         assertThat(check(history).guarantees().records().lost()).isZero();

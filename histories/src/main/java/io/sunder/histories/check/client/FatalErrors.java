@@ -75,7 +75,7 @@ public final class FatalErrors {
 
     /** A broker relays the errors of another broker only as a client of the transaction or the share coordinator. */
     private static boolean injectsErrorsInto(RecordedFault fault, ClientError error) {
-        return error.usage().contains(Usage.TRANSACTIONS) || error.usage().contains(Usage.SHARE_GROUP)
+        return (error.usage().contains(Usage.TRANSACTIONS) || error.usage().contains(Usage.SHARE_GROUP))
                 ? fault.effects().any(Effect.INJECTED_ERROR)
                 : fault.effects().onClientLink(Effect.INJECTED_ERROR);
     }

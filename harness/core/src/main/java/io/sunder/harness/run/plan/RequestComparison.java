@@ -248,7 +248,7 @@ public final class RequestComparison {
         }
         Map<String, String> effective = SecretSettings.masked(actual.initialConfiguration(written));
         boolean writtenMinIsr = written.config().containsKey(MIN_ISR)
-                || scenario.topics().size() == 1 && cluster.properties().containsKey(MIN_ISR);
+                || (scenario.topics().size() == 1 && cluster.properties().containsKey(MIN_ISR));
         if (writtenMinIsr && NumberUtils.toInt(effective.getOrDefault(MIN_ISR, "")) > created.replicationFactor()) {
             notInEffect(MIN_ISR, effective.getOrDefault(MIN_ISR, ""), replicas);
         }

@@ -427,7 +427,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
      */
     private boolean needsAnotherJob(Question question, RunSummary result) {
         Evidence evidence = questions.evidence(question);
-        return result.hasPendingLoss() && question.answer == ReferenceAnswer.PENDING
+        return (result.hasPendingLoss() && question.answer == ReferenceAnswer.PENDING)
                 ? !(earlierRegressions.containsKey(question.key) && evidence.isAbsentFromBuild())
                 : evidence.needsAnotherJob();
     }
