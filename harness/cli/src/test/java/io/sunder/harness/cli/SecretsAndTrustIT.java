@@ -46,6 +46,7 @@ class SecretsAndTrustIT {
     void noFileHasASecret() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("s.yaml"), "# old.password: CANARY\n" + SMALL + """
                 properties: {rsm.config.azure.account.key: CANARY, plugin.url: 'https://me:CANARY@host'}
+                unchecked-settings: [rsm.config.azure.account.key, plugin.url, SASL_PASSWORD]
                 workload: {rate: 50, producer: {ssl.key.password: CANARY}}
                 faults: [{at: 1s, for: 1s, run: touch on, witness: API_TOKEN=CANARY test -e on, heal: rm on}]
                 """);
