@@ -46,11 +46,11 @@ class SecretsAndTrustIT {
     void noFileHasASecret() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("s.yaml"), "# old.password: CANARY\n" + SMALL + """
                 properties: {rsm.config.azure.account.key: CANARY, plugin.url: 'https://me:CANARY@host'}
-                unchecked-settings: [rsm.config.azure.account.key, plugin.url, SASL_PASSWORD]
+                unchecked-settings: [rsm.config.azure.account.key, plugin.url]
                 workload: {rate: 50, producer: {ssl.key.password: CANARY}}
                 faults: [{at: 1s, for: 1s, run: touch on, witness: API_TOKEN=CANARY test -e on, heal: rm on}]
                 """);
-        SunderProcess.Ended ended = sunder("run", "s.yaml", "--trust", "--property", "SASL_PASSWORD=CANARY");
+        SunderProcess.Ended ended = sunder("run", "s.yaml", "--trust", "--property", "ssl.keystore.password=CANARY");
         assertThat(ended.output()).contains("API_TOKEN=[hidden]").doesNotContain("CANARY");
         assertThat(filesWithCanary()).isEmpty();
     }
