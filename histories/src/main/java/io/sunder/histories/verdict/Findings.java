@@ -90,7 +90,7 @@ public record Findings(
      * @param explanation a one-sentence description of the anomaly
      * @param clause the contract clause that allows the anomaly, or the reason why it is only a note; empty for a
      *     violation, unless only the requirements forbid it
-     * @param grounds the setting or the fault that allows the anomaly, or the evidence that is missing to decide that
+     * @param excuse the setting or the fault that allows the anomaly, or the evidence that is missing to decide that
      * @param context a description of each fault and election that occurred near the anomaly
      * @param step the messages of the protocol trace that prove a broken invariant; empty for other anomalies
      */
@@ -101,9 +101,14 @@ public record Findings(
             List<Long> events,
             String explanation,
             Optional<String> clause,
-            Optional<Grounds> grounds,
+            Optional<Grounds> excuse,
             List<String> context,
             Optional<FaultyStep> step) {
+        /** Returns the setting or the fault that allows the anomaly, in a few words such as {@code acks=1}. */
+        public Optional<String> grounds() {
+            return excuse.filter(Grounds::isPermitted).map(Grounds::text);
+        }
+
         public AnomalyExample {
             events = List.copyOf(events);
             context = List.copyOf(context);
@@ -112,7 +117,7 @@ public record Findings(
         /** Returns the {@link #clause} after a few words that say what it means for an anomaly of a class. */
         public Optional<String> describeClause(AnomalyClass anomalyClass) {
             boolean violation = anomalyClass == AnomalyClass.VIOLATION;
-            if (grounds.filter(known -> !known.isPermitted()).isPresent()) {
+            if (excuse.filter(known -> !known.isPermitted()).isPresent()) {
                 return clause.map(text -> (violation ? "the blame is open: " : "undecided: ") + text);
             }
             return clause.map(text -> (violation ? "the contract allows it: " : "allowed: ") + text);

@@ -57,7 +57,7 @@ final class Reasons {
         Optional<String> cause = step.or(() -> decisive.map(Cause::text));
         if (cause.isEmpty()) {
             return example.clause()
-                    .filter(clause -> example.grounds().stream().allMatch(Grounds::isPermitted))
+                    .filter(clause -> example.excuse().stream().allMatch(Grounds::isPermitted))
                     .map(clause -> example.explanation() + "; the reason is " + clause)
                     .or(() -> Optional.of(example.explanation()).filter(text -> !isInRow(found, text)));
         }
