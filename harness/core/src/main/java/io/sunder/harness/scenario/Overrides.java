@@ -144,14 +144,13 @@ public final class Overrides {
         return and(origin, root -> {
             YamlValue changed = withoutReplaced(root, keys, entries.keySet(), replaces);
             for (Map.Entry<String, String> entry : entries.entrySet()) {
-                changed = checking(entry.getKey(), changed, origin)
-                        .with(append(keys, entry.getKey()), entry.getValue(), origin);
+                changed = changed.with(append(keys, entry.getKey()), entry.getValue(), origin);
             }
             return changed;
         });
     }
 
-    /** Takes a name off the unchecked settings, since whoever overrides a setting asks for its effect. */
+    /** Takes a key such as {@code rate} off the unchecked settings, since whoever overrides it asks for its effect. */
     private static YamlValue checking(String name, YamlValue root, String origin) {
         List<String> keys = List.of(UncheckedSettings.KEY);
         List<String> names = root.at(keys).filter(YamlValue::isList).stream()

@@ -37,14 +37,14 @@ class OverridesTest {
     }
 
     @Test
-    void anOverriddenSettingIsChecked() {
+    void anOverriddenRateIsCheckedButAPlugInsSettingStaysDeclared() {
         Overrides both = property("a.b", "1").set("--rate", 7, "workload", "rate");
 
         assertThat(parse("unchecked-settings: [rate, a.b, c]", both)
                         .limits()
                         .unchecked()
                         .patterns())
-                .containsExactly("c");
+                .containsExactly("a.b", "c");
     }
 
     @Test
