@@ -14,6 +14,7 @@ import io.sunder.histories.verdict.GuaranteeResult.Gap;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.Guarantees;
+import io.sunder.histories.verdict.Plurals;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Kind;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -174,7 +175,7 @@ final class GuaranteeTable {
                 .filter(reason -> reason.guarantees().contains(guarantee))
                 .map(UnknownReason::message)
                 .findFirst()
-                .map(reason -> lost == 0 ? reason : GuaranteeText.counted(lost, "record") + " lost; " + reason)
+                .map(reason -> lost == 0 ? reason : Plurals.counted(lost, "record") + " lost; " + reason)
                 .or(() -> summary(guarantee, AnomalyClass.UNDECIDED));
         Optional<String> allowed = summary(guarantee, AnomalyClass.ALLOWED);
         if (violated.isPresent()) {

@@ -1,6 +1,6 @@
 package io.sunder.histories.check;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.finding.DumpCoverage;

@@ -4,7 +4,7 @@ import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.RecordValue;
-import io.sunder.histories.verdict.GuaranteeText;
+import io.sunder.histories.verdict.Plurals;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.VerdictJson;
@@ -101,7 +101,7 @@ public record Explanation(
         findings.forEach(finding -> finding(text, finding, printed));
         extents.forEach(line -> line(text, "  " + line));
         if (!timeline.isEmpty()) {
-            String events = GuaranteeText.counted(verdict.events(), "event");
+            String events = Plurals.counted(verdict.events(), "event");
             line(text.append('\n'), "Timeline (selected from the " + events + " of " + verdict.history() + ")");
             text.append("       time     event\n");
         }

@@ -1,6 +1,6 @@
 package io.sunder.histories.verdict;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import java.util.ArrayList;
 import java.util.Collections;

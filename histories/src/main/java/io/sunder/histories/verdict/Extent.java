@@ -189,7 +189,7 @@ public record Extent(
         if (kind == AnomalyKind.APPLICATION_STALL) {
             return "the application makes no progress on a healthy cluster";
         }
-        return GuaranteeText.counted(count, "result")
+        return Plurals.counted(count, "result")
                 + (count == 1 ? " is " : " are ")
                 + switch (kind) {
                     case LOST_RESULT -> "missing";

@@ -1,5 +1,7 @@
 package io.sunder.histories.verdict;
 
+import static io.sunder.histories.verdict.Plurals.counted;
+
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent.OffsetRange;
@@ -19,11 +21,6 @@ public final class GuaranteeText {
     private static final int MAX_CLIENTS = 2;
 
     private GuaranteeText() {}
-
-    /** Returns a text such as {@code 2,284 records}. The noun must have a regular plural. */
-    public static String counted(long count, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
-    }
 
     /** Summarizes the findings that break one guarantee, which have the same class and are in report order. */
     public static String summary(List<Findings> breaches, RecordCounts records) {

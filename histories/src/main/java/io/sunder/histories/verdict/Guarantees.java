@@ -1,6 +1,6 @@
 package io.sunder.histories.verdict;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.GuaranteeResult.Gap;

@@ -22,7 +22,7 @@ public record RecordCounts(
 
     /** Returns a text such as {@code 3 acknowledged records} for some of these records. With acks=0, they are sent. */
     public String describe(long count) {
-        return GuaranteeText.counted(count, noun());
+        return Plurals.counted(count, noun());
     }
 
     String noun() {

@@ -6,6 +6,6 @@ import io.sunder.histories.history.WorkloadWitness;
 public record WitnessCount(WorkloadWitness witness, long count) {
     /** Returns a text such as {@code 1,204 reads served by followers}. */
     public String describe() {
-        return GuaranteeText.counted(count, witness.noun()) + " " + witness.participle();
+        return Plurals.counted(count, witness.noun()) + " " + witness.participle();
     }
 }

@@ -25,7 +25,7 @@ import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.histories.verdict.GuaranteeText;
+import io.sunder.histories.verdict.Plurals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +64,7 @@ public final class CampaignOutput implements ResultListener {
     public void planned(List<RunSummary> earlier, int remaining) {
         results.addAll(earlier);
         planned = remaining;
-        console.print("campaign   " + GuaranteeText.counted(earlier.size() + remaining, "run")
+        console.print("campaign   " + Plurals.counted(earlier.size() + remaining, "run")
                 + (earlier.isEmpty() ? "" : ", " + earlier.size() + " of them already done"));
     }
 

@@ -148,10 +148,15 @@ public record Scenario(
          * same name, or a name that Kafka would prefer, as it prefers {@code log.roll.ms} to {@code log.roll.hours}.
          */
         static boolean replaces(String override, String other) {
+            return replacedBy(override).contains(withNodeId(other));
+        }
+
+        private static List<String> replacedBy(String override) {
             String name = ClusterSpec.name(override);
             String nodes = withNodeId(override).substring(name.length());
             return Stream.concat(Stream.of(name), InheritedSetting.preferredTo(name).stream())
-                    .anyMatch(replaced -> (replaced + nodes).equals(withNodeId(other)));
+                    .map(replaced -> replaced + nodes)
+                    .toList();
         }
 
         /** Returns a copy with another number of controllers. */
@@ -201,7 +206,7 @@ public record Scenario(
         /** Returns a copy with additional node properties, which override those of the same name or meaning. */
         public ClusterSettings overriding(Map<String, String> overrides) {
             Map<String, String> all = new HashMap<>(properties);
-            overrides.keySet().forEach(override -> all.keySet().removeIf(name -> replaces(override, name)));
+            overrides.keySet().forEach(override -> replacedBy(override).forEach(all::remove));
             all.putAll(withNodeIds(overrides));
             return withProperties(all);
         }

@@ -1,6 +1,6 @@
 package io.sunder.harness.decision;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.yaml.YamlValue;

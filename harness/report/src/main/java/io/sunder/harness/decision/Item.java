@@ -1,6 +1,6 @@
 package io.sunder.harness.decision;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.sunder.harness.diagnosis;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.diagnosis.LoggedExceptions.Logged;

@@ -8,7 +8,7 @@ import io.sunder.harness.incident.LoggedLeaders.LoggedState;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Truncated;
 import io.sunder.histories.history.read.HistorySource;
-import io.sunder.histories.verdict.GuaranteeText;
+import io.sunder.histories.verdict.Plurals;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -347,7 +347,7 @@ public final class BrokerLogs {
                     : "parts of the logs cannot be read; the rest shows no truncation or failure";
         }
         return all.get(0).summary()
-                + (all.size() == 1 ? "" : " (and " + GuaranteeText.counted(all.size() - 1, "more finding") + ")");
+                + (all.size() == 1 ? "" : " (and " + Plurals.counted(all.size() - 1, "more finding") + ")");
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.sunder.harness.report;
 
 import static io.sunder.harness.report.ReportSeries.ms;
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import io.sunder.harness.diagnosis.AffectedVersions;
 import io.sunder.harness.diagnosis.Fact;

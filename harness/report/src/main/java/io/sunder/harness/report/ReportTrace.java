@@ -9,7 +9,7 @@ import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceSummary;
-import io.sunder.histories.verdict.GuaranteeText;
+import io.sunder.histories.verdict.Plurals;
 import io.sunder.histories.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,7 +80,7 @@ final class ReportTrace {
             warnings.add("The protocol trace is incomplete: " + summary.describe() + ".");
         }
         if (gaps > 0) {
-            warnings.add("The protocol trace has " + GuaranteeText.counted(gaps, "gap")
+            warnings.add("The protocol trace has " + Plurals.counted(gaps, "gap")
                     + " where traffic could not be decoded. After a gap, the absence of a message proves nothing.");
         }
         return notes("Protocol trace: " + summary.describe() + ".", warnings);

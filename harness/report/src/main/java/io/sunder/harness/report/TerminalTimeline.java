@@ -1,6 +1,6 @@
 package io.sunder.harness.report;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Colour;

@@ -1,6 +1,6 @@
 package io.sunder.harness.report;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 import static org.apache.commons.lang3.StringUtils.rightPad;
 
 import io.sunder.harness.decision.Decision;

@@ -1,6 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;

@@ -10,7 +10,7 @@ import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.FaultImpact.Downtime;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.GuaranteeResult.Gap;
-import io.sunder.histories.verdict.GuaranteeText;
+import io.sunder.histories.verdict.Plurals;
 import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.RiskySetting;
 import io.sunder.histories.verdict.UnknownReason;
@@ -56,7 +56,7 @@ public record CheckResult(
     public record Unit(String noun, String phrase) {
         /** Returns a text such as {@code 3,715 records of your clients}. */
         public String describe(long count) {
-            return phrase.replace("%s", GuaranteeText.counted(count, noun));
+            return phrase.replace("%s", Plurals.counted(count, noun));
         }
     }
 

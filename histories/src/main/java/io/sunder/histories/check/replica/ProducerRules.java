@@ -8,7 +8,7 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.LogBatch;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.GuaranteeText;
+import io.sunder.histories.verdict.Plurals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -245,7 +245,7 @@ final class ProducerRules {
         long ageMs = end.clockMs - first.clockMs;
         if (ageMs > MAX_TRANSACTION_MS) {
             String age = " is still open after "
-                    + GuaranteeText.counted(Duration.ofMillis(ageMs).toMinutes(), "minute");
+                    + Plurals.counted(Duration.ofMillis(ageMs).toMinutes(), "minute");
             add(
                     AnomalyKind.HANGING_TRANSACTION,
                     Ruling.undecided(transaction(first) + " of " + partition + age

@@ -8,7 +8,7 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
-import io.sunder.histories.verdict.GuaranteeText;
+import io.sunder.histories.verdict.Plurals;
 import io.sunder.histories.verdict.Printable;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -99,8 +99,8 @@ public record CampaignReport(
         shortfalls.forEach(reason -> items.add(new Item.Untested(reason)));
         int planned = plan.entries().size();
         if (results.size() < planned) {
-            items.add(new Item.Untested((planned - results.size()) + " of " + GuaranteeText.counted(planned, "run")
-                    + " did not take place"));
+            items.add(new Item.Untested(
+                    (planned - results.size()) + " of " + Plurals.counted(planned, "run") + " did not take place"));
         }
         return Decision.of(items);
     }

@@ -1,6 +1,6 @@
 package io.sunder.harness.campaign.summary;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.histories.history.Guarantee;

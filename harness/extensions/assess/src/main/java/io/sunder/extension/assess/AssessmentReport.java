@@ -1,6 +1,6 @@
 package io.sunder.extension.assess;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import io.sunder.extension.assess.Assessment.Options;
 import io.sunder.extension.assess.input.Configuration;

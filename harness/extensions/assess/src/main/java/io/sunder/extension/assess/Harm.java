@@ -1,6 +1,6 @@
 package io.sunder.extension.assess;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import java.util.Arrays;
 import java.util.List;

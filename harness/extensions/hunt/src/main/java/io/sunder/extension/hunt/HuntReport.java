@@ -1,6 +1,6 @@
 package io.sunder.extension.hunt;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import io.sunder.extension.hunt.coverage.Coverage;
 import io.sunder.extension.hunt.feature.Features;

@@ -224,7 +224,9 @@ class JsonSchemasTest {
 
     @Test
     void setupReplacesOutdatedSchemas() throws IOException {
-        Files.writeString(directory.resolve(SchemasCommand.SCENARIO), "{}");
+        Files.writeString(
+                directory.resolve(SchemasCommand.SCENARIO),
+                ScenarioSyntax.jsonSchema().replace("brokers", "nodes"));
 
         Invocation.of(directory, "setup schemas ~").expect(ExitCode.VALID);
 

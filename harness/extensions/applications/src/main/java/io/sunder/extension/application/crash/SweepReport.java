@@ -1,6 +1,6 @@
 package io.sunder.extension.application.crash;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static io.sunder.histories.verdict.Plurals.counted;
 
 import io.sunder.extension.application.crash.PointSequence.Site;
 import io.sunder.extension.application.crash.WindowSearch.Window;

@@ -3,7 +3,7 @@ package io.sunder.extension.hunt.coverage;
 import io.sunder.extension.hunt.coverage.ChangedLines.Probe;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runtime.process.InstrumentedJar;
-import io.sunder.histories.verdict.GuaranteeText;
+import io.sunder.histories.verdict.Plurals;
 import io.sunder.histories.verdict.Printable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -146,12 +146,12 @@ final class ChangeReport {
 
     private String totals() {
         int unmeasured = changes.unmeasured().size();
-        return GuaranteeText.counted(often.size() + rare.size() + never.size(), "changed line") + ": " + often.size()
+        return Plurals.counted(often.size() + rare.size() + never.size(), "changed line") + ": " + often.size()
                 + " ran often, " + rare.size() + " in at most " + MAX_RARE_EPISODES + " episodes, " + never.size()
                 + " never"
                 + (unmeasured == 0
                         ? ""
-                        : "; " + GuaranteeText.counted(unmeasured, "changed file") + " of kafka-clients not measured")
+                        : "; " + Plurals.counted(unmeasured, "changed file") + " of kafka-clients not measured")
                 + "; see " + FILE;
     }
 }
