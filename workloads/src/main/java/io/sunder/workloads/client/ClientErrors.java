@@ -95,8 +95,8 @@ public final class ClientErrors {
      *     {@code UnknownTopicOrPartition} is not among them: a request that waits for the followers gets it if the
      *     topic is deleted meanwhile ({@code ReplicaManager.getPartitionOrError}). Nor are the authorization errors of
      *     the cluster and of a transactional id, with which {@code Sender.maybeAbortBatches} fails batches in flight.
-     * <li><b>After retries</b>, no error of Kafka is definite. The first attempt may have been appended and its response
-     *     lost, before a limit or an ACL changed, or a fault injected the error.
+     * <li><b>After retries</b>, no error of Kafka is definite. The first attempt may have been appended and its
+     * response lost, before a limit or an ACL changed, or a fault injected the error.
      * </ul>
      *
      * <p>Everything else is indefinite, including {@code NotLeaderOrFollower} (also returned when the leader steps down

@@ -36,7 +36,9 @@ public final class SecretFiles implements AutoCloseable {
         return masked;
     }
 
-    /** Like {@link NodeFiles#write}, but masks secrets. Returns the path of the properties that the server must read. */
+    /**
+     * Like {@link NodeFiles#write}, but masks secrets. Returns the path of the properties that the server must read.
+     */
     public Path write(NodeFiles files, Map<String, String> contents, Map<String, String> hosts) {
         Map<String, String> masked = masked(contents);
         files.write(masked, hosts);

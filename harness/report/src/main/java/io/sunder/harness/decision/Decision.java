@@ -83,7 +83,10 @@ public record Decision(Result result, String label, String sentence, boolean dam
         return passed(items, runs, damaged);
     }
 
-    /** Returns the first item with the worst result. A regression comes before other failures, and a pending loss after them. */
+    /**
+     * Returns the first item with the worst result. A regression comes before other failures, and a pending loss after
+     * them.
+     */
     static Item worst(List<? extends Item> items) {
         return Collections.max(
                 items,

@@ -158,8 +158,8 @@ public final class Report {
     }
 
     /**
-     * Classifies a finding. What the contract allows is a violation if the requirements forbid it. So is a proven loss or
-     * step back of which only the blame is undecided, since it is a violation with either answer.
+     * Classifies a finding. What the contract allows is a violation if the requirements forbid it. So is a proven loss
+     * or step back of which only the blame is undecided, since it is a violation with either answer.
      *
      * @param forbiddenByDefault whether it is a proven loss, or a consumer that went back
      */

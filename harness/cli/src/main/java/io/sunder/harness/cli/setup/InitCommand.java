@@ -141,8 +141,8 @@ public final class InitCommand implements Runnable {
     /** The extension that reads the configuration of a cluster. */
     public interface Importer extends Extension {
         /**
-         * Returns the YAML of a scenario in which a leader crashes, or throws a {@link ScenarioException} if the files are
-         * unusable.
+         * Returns the YAML of a scenario in which a leader crashes, or throws a {@link ScenarioException} if the files
+         * are unusable.
          *
          * @param target the release, instead of the one in the files
          */

@@ -116,7 +116,10 @@ public final class ServerLogs {
         }
     }
 
-    /** Returns the missing evidence if the logs of some nodes have no line in the expected format, and so yield no evidence. */
+    /**
+     * Returns the missing evidence if the logs of some nodes have no line in the expected format, and so yield no
+     * evidence.
+     */
     public Optional<MissingEvidence> unusableLogs() {
         List<String> names = logs.nodes.stream()
                 .filter(node -> NodeFiles.of(logs.directory, node)

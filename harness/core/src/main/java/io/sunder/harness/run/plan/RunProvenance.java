@@ -89,8 +89,8 @@ public final class RunProvenance {
     }
 
     /**
-     * Returns a warning if the workload did not use the clients of the Kafka build under test. A build with mutants gets
-     * none, because the scenario of a mutant selects the client that it needs.
+     * Returns a warning if the workload did not use the clients of the Kafka build under test. A build with mutants
+     * gets none, because the scenario of a mutant selects the client that it needs.
      */
     private static Optional<Warning> untestedClients(RunSettings settings) {
         Target target = settings.cluster().target();

@@ -66,7 +66,9 @@ public record TrustPolicy(Seal seal, boolean trusted, Consumer<String> notices) 
         return privileges.stream().anyMatch(one -> one.kind() == Privilege.Kind.CHANGE);
     }
 
-    /** Returns whether a scenario has privileges that neither the library, nor a seal, nor an earlier consent covers. */
+    /**
+     * Returns whether a scenario has privileges that neither the library, nor a seal, nor an earlier consent covers.
+     */
     public boolean needsConsent(String source, String text, List<Privilege> privileges) {
         if (privileges.isEmpty()) {
             return false;

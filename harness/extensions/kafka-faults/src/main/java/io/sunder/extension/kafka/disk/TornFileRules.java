@@ -24,8 +24,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * Refuses a {@link TearFilesFault} whose files Kafka cannot rebuild. Log recovery reads only the local segments, so what
- * the files said about other records would be lost, and the checkers would blame the broker for it.
+ * Refuses a {@link TearFilesFault} whose files Kafka cannot rebuild. Log recovery reads only the local segments, so
+ * what the files said about other records would be lost, and the checkers would blame the broker for it.
  */
 public final class TornFileRules implements RunPart {
     @Override
