@@ -10,6 +10,7 @@ import io.sunder.workloads.client.ClientRole;
 import io.sunder.workloads.client.EffectiveContract;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import io.sunder.workloads.client.GroupProtocol;
+import io.sunder.workloads.client.MemberIdentity;
 import io.sunder.workloads.client.Payloads;
 import io.sunder.workloads.client.RunNames;
 import java.util.Comparator;
@@ -231,6 +232,24 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
             case SUBSCRIBE -> ClientDefaults.member("", "", consumerOverrides());
             case SHARE -> ClientDefaults.shareConsumer("", "", consumerOverrides());
         };
+    }
+
+    /** Returns whether any consumer gets a property that the scenario sets, given the protocols of the members. */
+    public boolean consumersUse(String name) {
+        List<GroupProtocol> protocols = get(GroupWorkload.PROTOCOLS);
+        return consumerProperties().containsKey(name)
+                && (protocols.isEmpty()
+                        || protocols.stream()
+                                .map(protocol -> new MemberIdentity(0, Optional.of(protocol)))
+                                .anyMatch(member -> member.properties(get(Workload.CONSUMER))
+                                        .containsKey(name)));
+    }
+
+    /** Returns the values of {@code producer-acks} that no producer has. */
+    public List<Acks> unusedAcks() {
+        List<Acks> written = get(Workload.PRODUCER_ACKS);
+        List<Acks> used = written.stream().limit(get(Workload.PRODUCERS)).toList();
+        return written.stream().filter(acks -> !used.contains(acks)).distinct().toList();
     }
 
     /** Returns a copy whose clients have Kafka's defaults, except for what is set here or the checks rely on. */

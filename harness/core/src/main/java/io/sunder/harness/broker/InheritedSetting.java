@@ -2,6 +2,7 @@ package io.sunder.harness.broker;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A topic setting whose default comes from the brokers, as Kafka's {@code ServerTopicConfigSynonyms} lists it.
@@ -18,6 +19,13 @@ public record InheritedSetting(String name, List<String> properties) {
     /** Returns the topic setting for which a node property is the default. */
     public static Optional<InheritedSetting> from(String property) {
         return ALL.stream().filter(one -> one.properties.contains(property)).findFirst();
+    }
+
+    /** Returns the name of a topic setting, and those of the node properties that give its default. */
+    public static Stream<String> namesOf(String setting) {
+        return Stream.concat(
+                Stream.of(setting),
+                ALL.stream().filter(one -> one.name.equals(setting)).flatMap(one -> one.properties.stream()));
     }
 
     /** Returns the node properties that take precedence over one. */

@@ -248,9 +248,13 @@ public final class RequestComparison {
         }
         Map<String, String> effective = SecretSettings.masked(actual.initialConfiguration(written));
         boolean writtenMinIsr = written.config().containsKey(MIN_ISR)
-                || (scenario.topics().size() == 1 && cluster.properties().containsKey(MIN_ISR));
-        if (writtenMinIsr && NumberUtils.toInt(effective.getOrDefault(MIN_ISR, "")) > created.replicationFactor()) {
-            notInEffect(MIN_ISR, effective.getOrDefault(MIN_ISR, ""), replicas);
+                || scenario.cluster().properties().keySet().stream()
+                        .map(ClusterSpec::name)
+                        .anyMatch(MIN_ISR::equals);
+        String minIsr =
+                effective.getOrDefault(MIN_ISR, scenario.cluster().properties().getOrDefault(MIN_ISR, ""));
+        if (writtenMinIsr && NumberUtils.toInt(minIsr) > created.replicationFactor()) {
+            notInEffect(MIN_ISR, minIsr, replicas);
         }
         SecretSettings.masked(new TreeMap<>(written.config())).forEach((name, value) -> {
             if (!same(value, effective.getOrDefault(name, value))) {
@@ -270,10 +274,12 @@ public final class RequestComparison {
             }
         });
         new TreeMap<>(workload.get(Workload.CONSUMER)).forEach((name, value) -> {
-            if (!workload.consumerProperties().containsKey(name)) {
+            if (!workload.consumersUse(name)) {
                 notInEffect(name, value, "it applies to none of the workload's consumers");
             }
         });
+        workload.unusedAcks()
+                .forEach(acks -> notInEffect(Workload.PRODUCER_ACKS.key(), acks.json(), "there are too few producers"));
     }
 
     private void notInEffect(String name, String value, String reason) {

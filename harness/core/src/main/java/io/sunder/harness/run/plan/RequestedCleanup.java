@@ -1,9 +1,13 @@
 package io.sunder.harness.run.plan;
 
+import io.sunder.harness.broker.InheritedSetting;
+import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.workload.Workload;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.math.NumberUtils;
@@ -11,44 +15,53 @@ import org.apache.kafka.common.config.TopicConfig;
 
 /** Finds the topics for which a scenario asks for compaction, or for a retention that its workload exceeds. */
 final class RequestedCleanup {
+    /** The sends per second that are assumed for a workload without a limit. */
+    private static final int UNLIMITED_RATE = 1000;
+
     private RequestedCleanup() {}
 
-    /** Returns their names. */
-    static List<String> topics(Scenario scenario) {
+    /** Returns their names. A fault that sets a cleanup asks for it too, unless it is optional. */
+    static List<String> topics(TopicContracts actual) {
+        Scenario scenario = actual.scenario();
         return scenario.topics().stream()
-                .filter(topic -> isRequested(scenario, topic))
+                .filter(topic -> {
+                    // The defaults of an existing cluster are not the scenario's.
+                    Map<String, String> initial =
+                            scenario.startsNodes() ? actual.initialConfiguration(topic) : topic.config();
+                    return Stream.concat(Stream.of(initial), changes(scenario, topic))
+                            .anyMatch(config -> isRequested(scenario, config));
+                })
                 .map(TopicSpec::name)
                 .toList();
     }
 
-    private static boolean isRequested(Scenario scenario, TopicSpec topic) {
-        if (written(scenario, topic, TopicConfig.CLEANUP_POLICY_CONFIG)
-                .filter(policy -> policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT))
-                .isPresent()) {
-            return true;
-        }
-        long millis = scenario.expectedTime().toMillis();
+    private static Stream<Map<String, String>> changes(Scenario scenario, TopicSpec topic) {
+        return scenario.faults().stream()
+                .filter(spec -> !spec.optional())
+                .flatMap(spec -> spec.effects().details(PossibleEffects.Settings.class))
+                .filter(change -> change.topic().equals(Optional.of(topic.name())))
+                .map(PossibleEffects.Settings::values);
+    }
+
+    private static boolean isRequested(Scenario scenario, Map<String, String> config) {
+        Map<String, String> checked = new HashMap<>(config);
+        checked.keySet()
+                .removeIf(name -> InheritedSetting.namesOf(name)
+                        .anyMatch(scenario.limits().unchecked()::covers));
+        double millis = (double) scenario.expectedTime().toMillis();
+        int rate = scenario.workload().get(Workload.RATE);
         double bytes = millis
                 / 1e3
-                * scenario.workload().get(Workload.RATE)
+                * (rate == 0 ? UNLIMITED_RATE : rate)
                 * scenario.workload().get(Workload.RECORD_SIZE)
                 / scenario.partitions().size();
-        return isBelow(written(scenario, topic, TopicConfig.RETENTION_MS_CONFIG), (double) millis)
-                || isBelow(written(scenario, topic, TopicConfig.RETENTION_BYTES_CONFIG), bytes);
+        return checked.getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "").contains(TopicConfig.CLEANUP_POLICY_COMPACT)
+                || isBelow(checked.getOrDefault(TopicConfig.RETENTION_MS_CONFIG, ""), millis)
+                || isBelow(checked.getOrDefault(TopicConfig.RETENTION_BYTES_CONFIG, ""), bytes);
     }
 
-    private static boolean isBelow(Optional<String> limit, double reached) {
-        return limit.map(text -> NumberUtils.toDouble(text.strip(), -1))
-                .filter(value -> value >= 0 && value < reached)
-                .isPresent();
-    }
-
-    /** Returns the value that the topic or the nodes' properties give a setting, unless it need not have an effect. */
-    private static Optional<String> written(Scenario scenario, TopicSpec topic, String name) {
-        String property = "log." + name;
-        return Optional.ofNullable(topic.config().get(name))
-                .or(() -> Optional.ofNullable(scenario.cluster().properties().get(property)))
-                .filter(_ ->
-                        Stream.of(name, property).noneMatch(scenario.limits().unchecked()::covers));
+    private static boolean isBelow(String limit, double reached) {
+        double value = NumberUtils.toDouble(limit.strip(), -1);
+        return value >= 0 && value < reached;
     }
 }

@@ -73,7 +73,9 @@ public final class RunHeader {
                                 OptionalLong.of(scenario.limits().unavailable().toMillis()))
                         .with(progressLimits(scenario))
                         .requesting(
-                                load(scenario), scenario.workload().kind().witness(), RequestedCleanup.topics(scenario))
+                                load(scenario),
+                                scenario.workload().kind().witness(),
+                                RequestedCleanup.topics(contracts))
                         .withEnd(),
                 Optional.empty(),
                 Optional.of(provenance));

@@ -82,6 +82,9 @@ class RequestComparisonTest {
             properties: {log.roll.hours: 1}; topics: [{name: t, config: {segment.ms: 5}}]    | the topic t has segment.ms=5
             topics: [{name: t, replication-factor: 1, config: {min.insync.replicas: 2}}]     | t has replication factor 1
             topics: [{name: t, config: {MIN_INSYNC_REPLICAS: 2}}]                            | a topic has no setting
+            properties: {min.insync.replicas: 3}; topics: [{name: t}, {name: u, replication-factor: 2}] | u has replication factor 2
+            workload: {producers: 2, producer-acks: [all, all, 1]}                           | too few producers
+            workload: {name: group, group-protocols: [consumer], consumer: {session.timeout.ms: 9000}} | applies to none
             workload: {producer: {KAFKA_ACKS: 1}}                                            | did you mean 'acks'
             workload: {consumer: {enable.idempotence: false}}                                | the consumer has no setting
             workload: {name: txn, producer: {acks: 1}}                                       | transactions require acks=all
