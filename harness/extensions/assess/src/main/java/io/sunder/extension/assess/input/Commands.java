@@ -70,6 +70,9 @@ final class Commands {
                 if (node.isPresent() || statement.value().contains("--add-config")) {
                     options.forEach((name, value) -> noteChange(name, value, node.orElse(Map.of())));
                 }
+                if (statement.value().contains("--add-config")) {
+                    ShortRetention.note(options, options, deployment.notes);
+                }
                 options.keySet()
                         .removeIf(name -> node.isPresent()
                                 && KafkaDefinitions.BROKER.names().contains(ofBroker(name)));

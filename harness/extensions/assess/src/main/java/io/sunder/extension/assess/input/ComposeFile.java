@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 final class ComposeFile {
 
     /** The files that are read from a mounted directory, apart from those that the command names. */
-    private static final String USUAL_FILE = "(?i)server.*|.*(application|producer|consumer|kafka|topic|\\.env).*";
+    private static final String USUAL_FILE =
+            "(?i)server.*|.*\\.tf|.*(application|producer|consumer|kafka|topic|\\.env).*";
 
     private final Path file;
     private final DeclaredCluster deployment;

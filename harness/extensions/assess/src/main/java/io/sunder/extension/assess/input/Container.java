@@ -29,7 +29,12 @@ record Container(
     static final String UNREADABLE = "${unreadable value}";
 
     /** The names of the files that are read. */
-    static final String TEXT_FILE = ".*\\.(properties|conf|cfg|ini|toml|ya?ml|json|env|sh|py|js)";
+    static final String TEXT_FILE = ".*\\.(properties|conf|cfg|ini|toml|ya?ml|json|env|sh|py|js|tf)";
+
+    /** Returns the name of its image, without the repository and the tag. */
+    String program() {
+        return image.value().replaceFirst(".*/", "").replaceFirst("[:@].*", "");
+    }
 
     /** Returns whether its name, image, variables, command or unread files speak of Kafka. */
     boolean isAboutKafka() {

@@ -85,13 +85,16 @@ final class ContainerReader {
             return Optional.of(node.withEphemeral(container.losesData(logDirs(settings))));
         }
         deployment.notes.ignored(container.name(), "services that are not nodes of Kafka");
-        if (!SettingName.isOfTool(container.image().value().replaceFirst(".*/", ""))) {
-            long found = deployment.topics.size() + deployment.notes.countUntested();
+        int topics = deployment.topics.size();
+        long untested = deployment.notes.countUntested();
+        boolean application = !SettingName.isOfTool(container.program());
+        if (application) {
             readApplication(others, likeNode ? Map.of() : container.environment());
-            if (found == deployment.topics.size() + deployment.notes.countUntested()
-                    && UnreadTopics.isPossibleIn(container, lifetime == Lifetime.JOB && !likeNode, commands)) {
-                deployment.notes.untested(UnreadTopics.describe(container.name(), container.origin()));
-            }
+        }
+        boolean named = application && topics == deployment.topics.size() && UnreadTopics.isNamedIn(container);
+        if (untested == deployment.notes.countUntested()
+                && (named || UnreadTopics.isRunBy(container, lifetime == Lifetime.JOB && !likeNode))) {
+            deployment.notes.untested(UnreadTopics.describe(container.name(), container.origin()));
         }
         return Optional.empty();
     }

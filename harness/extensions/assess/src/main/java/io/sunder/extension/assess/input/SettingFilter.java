@@ -4,6 +4,7 @@ import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.io.yaml.SecretSettings;
+import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.Suggestion;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,10 +102,20 @@ final class SettingFilter {
         String dotted = name.toLowerCase(Locale.ROOT).replaceAll("[_-]", ".");
         Stream.iterate(dotted, rest -> rest.replaceFirst("^(kafka|cfg|log|topic|default)\\.", ""))
                 .limit(MAX_PREFIXES + 1)
+                .flatMap(rest -> Stream.of(rest, rest + ".enable", unabbreviated(rest)))
                 .flatMap(rest -> Suggestion.nearest(rest, DECIDING).stream())
                 .findFirst()
+                .map(meant -> meant.equals(Risk.REPLICATION.setting) ? TopicSpec.DEFAULT_REPLICAS : meant)
                 .ifPresent(meant -> notes.untested(name + " at " + origin + ", which has no effect there; remove it, or"
                         + " set " + meant + " where Kafka reads it"));
+    }
+
+    /** A single word, such as {@code replicas}, has other meanings too. */
+    private static String unabbreviated(String name) {
+        return SettingName.of(name)
+                .filter(found -> found.prefix().isEmpty() && name.contains("."))
+                .map(SettingName::setting)
+                .orElse(name);
     }
 
     static String untestable(String name, String origin) {
