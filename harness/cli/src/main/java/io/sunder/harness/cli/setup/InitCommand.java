@@ -1,5 +1,6 @@
 package io.sunder.harness.cli.setup;
 
+import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,12 +34,15 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "",
+            "Exit code: 2 if the scenario lacks a part of the files of --from that can lose data. It is written, but",
+            "does not run until you have resolved the list at its top.",
+            "",
             "Examples:",
             "  sunder init scenarios/leader-killed.yaml",
             "  sunder init billing.yaml --application",
             "  sunder init mine.yaml --from compose.yaml producer.properties"
         })
-public final class InitCommand implements Runnable {
+public final class InitCommand implements Callable<Integer> {
     private static final String TEMPLATE = """
             # Check this file with 'sunder run --dry-run FILE', and run it with 'sunder run FILE'.
             name: '%s'
@@ -138,19 +143,26 @@ public final class InitCommand implements Runnable {
     @Option(names = "--application", description = "Write a scenario that tests your own Kafka application.")
     private boolean application;
 
+    /**
+     * The YAML of a new scenario.
+     *
+     * @param untested the parts of the user's files that it lacks; if there are any, it must be edited before it runs
+     */
+    public record Draft(String text, List<String> untested) {}
+
     /** The extension that reads the configuration of a cluster. */
     public interface Importer extends Extension {
         /**
-         * Returns the YAML of a scenario in which a leader crashes, or throws a {@link ScenarioException} if the files
+         * Returns a scenario in which a leader crashes, or throws a {@link ScenarioException} if the files
          * are unusable.
          *
          * @param target the release, instead of the one in the files
          */
-        String scenario(String name, List<Path> files, Optional<String> target);
+        Draft scenario(String name, List<Path> files, Optional<String> target);
     }
 
     @Override
-    public void run() {
+    public Integer call() {
         if (application && !configuration.isEmpty()) {
             throw new UsageException("--application cannot be combined with --from");
         }
@@ -168,8 +180,8 @@ public final class InitCommand implements Runnable {
             BundledExtensions.require(Term.OPTION, "--application");
         }
         String template = application ? APPLICATION_TEMPLATE : TEMPLATE;
-        String text = configuration.isEmpty()
-                ? template.formatted(name())
+        Draft draft = configuration.isEmpty()
+                ? new Draft(template.formatted(name()), List.of())
                 : Extensions.required(Importer.class, Term.OPTION, "--from").scenario(name(), configuration, target);
         try {
             Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
@@ -177,13 +189,19 @@ public final class InitCommand implements Runnable {
             throw new UsageException("cannot create the directory of " + file + ": " + IoReason.of(e));
         }
         String modeline = SchemasCommand.MODELINE + SchemasCommand.SCENARIO + "\n";
-        SchemasCommand.write(file, modeline + text);
+        SchemasCommand.write(file, modeline + draft.text());
         SchemasCommand.write(file.resolveSibling(SchemasCommand.SCENARIO), ScenarioSyntax.jsonSchema());
+        if (!draft.untested().isEmpty()) {
+            draft.untested().forEach(item -> System.out.println("untested: " + item));
+            System.out.println("next: resolve the list at the top of " + file + ", which does not run until then");
+            return ExitCode.UNKNOWN;
+        }
         System.out.println(
                 application
                         ? "next: set its command and topics, then "
                                 + NextCommands.command("crash-points " + NextCommands.word(file) + " --trust")
                         : "next: " + NextCommands.command("run " + NextCommands.word(file)));
+        return ExitCode.VALID;
     }
 
     /** Returns the name of the file if a scenario may have it. */

@@ -2,6 +2,7 @@ package io.sunder.extension.assess;
 
 import io.sunder.extension.assess.input.Configuration;
 import io.sunder.extension.assess.input.ConfigurationFiles;
+import io.sunder.extension.assess.input.Note;
 import io.sunder.harness.cli.setup.InitCommand;
 import io.sunder.harness.scenario.TopicSpec;
 import java.nio.file.Path;
@@ -15,13 +16,16 @@ public final class AssessExtension implements InitCommand.Importer {
     /** The standard failure whose faults a new scenario gets. */
     private static final String FAILURE = "leader-crash";
 
+    /** No scenario has this key, so one that has it is refused. */
+    private static final String UNRESOLVED = "resolve-before-running";
+
     @Override
     public String name() {
         return "assess";
     }
 
     @Override
-    public String scenario(String name, List<Path> files, Optional<String> target) {
+    public InitCommand.Draft scenario(String name, List<Path> files, Optional<String> target) {
         Configuration read = ConfigurationFiles.read(files, target);
         // All topics get the same leader, and the failure aims at the followers of the last.
         List<TopicSpec> topics = read.scenario().topics().stream()
@@ -34,7 +38,19 @@ public final class AssessExtension implements InitCommand.Importer {
         FailureScenario crash = new FailureScenario(
                 new Trial(failure, read.with(read.scenario().withTopics(topics)), false, Optional.empty()), false);
         StringBuilder text = new StringBuilder();
-        Stream.concat(read.notes().stream(), crash.remarks().stream())
+        List<Note> notes =
+                Stream.concat(read.notes().stream(), crash.remarks().stream()).toList();
+        List<String> untested = notes.stream()
+                .filter(note -> note.item().isPresent())
+                .map(Note::text)
+                .toList();
+        if (!untested.isEmpty()) {
+            text.append("# This scenario lacks these parts of your files. Add or accept each, then delete the list.\n");
+            text.append(UNRESOLVED + ":\n");
+            untested.forEach(item -> text.append("- '%s'\n".formatted(item.replace("'", "''"))));
+        }
+        notes.stream()
+                .filter(note -> note.item().isEmpty())
                 .forEach(note -> text.append("# %s: %s\n".formatted(note.label(), note.text())));
         text.append(
                 "# 'sunder assess' tries more failures on the same files, and 'sunder list faults' shows all kinds.\n");
@@ -42,7 +58,8 @@ public final class AssessExtension implements InitCommand.Importer {
             text.append("# A scenario has no ephemeral storage, so use 'wipe' wherever a broker fails.\n");
         }
         // A single topic needs no assignment of its replicas.
-        return text
-                + crash.text(scenario -> (topics.size() == 1 ? scenario.withTopics(topics) : scenario).withName(name));
+        text.append(
+                crash.text(scenario -> (topics.size() == 1 ? scenario.withTopics(topics) : scenario).withName(name)));
+        return new InitCommand.Draft(text.toString(), untested);
     }
 }
