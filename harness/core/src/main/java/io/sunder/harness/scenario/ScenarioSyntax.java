@@ -181,6 +181,9 @@ public final class ScenarioSyntax {
             key("expect", ExpectedVerdict.SYNTAX, "The verdict with which a run passes.")
                     .orElse("valid"),
             key(ReproducedBug.KEY, ReproducedBug.SYNTAX, "The bug that the scenario shows with its target and seed."),
+            rejected(
+                    "resolve-before-running",
+                    "lists what 'sunder init' could not take over; resolve each item, and delete the list"),
             option("runtime"),
             option("toxiproxy"),
             option("ready-timeout"),
