@@ -18,6 +18,7 @@ workload:
   tombstone-percent: 100
   consumer-start: 5s
   producer: {acks: 1} # so that the next record can roll the segment while the followers are behind
+unchecked-settings: [cleanup.policy] # the cleaner only rewrites a batch, and need not remove a record
 after-last-heal: 5s
 min-acknowledged: 5
 faults:

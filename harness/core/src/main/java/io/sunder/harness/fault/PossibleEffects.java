@@ -31,6 +31,9 @@ public record PossibleEffects(List<Effect> types, List<Detail> details) {
     /** The oldest records of a topic are deleted. */
     public record Deletion(String topic) implements Detail {}
 
+    /** The fault's witness shows that compaction or retention has removed records of a topic, even aborted ones. */
+    public record Cleaning(String topic) implements Detail {}
+
     /**
      * The fault changes nothing but the leaders or the replicas of one topic. An existing cluster supports only such
      * faults, besides those on links and the user's commands.

@@ -20,10 +20,12 @@ final class RequestedCleanup {
 
     private RequestedCleanup() {}
 
-    /** Returns their names. A fault that sets a cleanup asks for it too, unless it is optional. */
+    /** Returns their names. A fault that sets a cleanup asks for it too, and one that cleans has its own witness. */
     static List<String> topics(TopicContracts actual) {
         Scenario scenario = actual.scenario();
         return scenario.topics().stream()
+                .filter(topic -> required(scenario, PossibleEffects.Cleaning.class)
+                        .noneMatch(fault -> fault.topic().equals(topic.name())))
                 .filter(topic -> {
                     // The defaults of an existing cluster are not the scenario's.
                     Map<String, String> initial =
@@ -35,10 +37,14 @@ final class RequestedCleanup {
                 .toList();
     }
 
-    private static Stream<Map<String, String>> changes(Scenario scenario, TopicSpec topic) {
+    private static <T extends PossibleEffects.Detail> Stream<T> required(Scenario scenario, Class<T> type) {
         return scenario.faults().stream()
                 .filter(spec -> !spec.optional())
-                .flatMap(spec -> spec.effects().details(PossibleEffects.Settings.class))
+                .flatMap(spec -> spec.effects().details(type));
+    }
+
+    private static Stream<Map<String, String>> changes(Scenario scenario, TopicSpec topic) {
+        return required(scenario, PossibleEffects.Settings.class)
                 .filter(change -> change.topic().equals(Optional.of(topic.name())))
                 .map(PossibleEffects.Settings::values);
     }

@@ -6,6 +6,7 @@ topics:
   - {name: ledger, replicas: [[1, 2]], config: {min.insync.replicas: 1, cleanup.policy: compact}}
 properties: {log.cleaner.backoff.ms: 200, transaction.state.log.min.isr: 1, min.insync.replicas: 1}
 workload: {name: txn, producers: 1, in-flight: 4, consumers: 1, transactors: 2, abort-percent: 50, rate: 30, record-keys: 100000}
+unchecked-settings: [cleanup.policy] # only aborted records may go
 time-limit: 7s
 min-acknowledged: 10
 seed: 1

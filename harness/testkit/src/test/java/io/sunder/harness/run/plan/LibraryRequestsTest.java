@@ -17,6 +17,7 @@ class LibraryRequestsTest {
     @CsvSource(delimiter = '|', textBlock = """
             config: {topic: orders, set: {cleanup.policy: compact}}                 | 1
             config: {topic: orders, set: {cleanup.policy: compact}}, optional: true | 0
+            config: {topic: orders, set: {cleanup.policy: compact}}}, {at: 2s, clean: {topic: orders} | 0
             config: {topic: orders, set: {segment.ms: 100}}                         | 0
             """)
     void aFaultCanAskForACleanup(String fault, int topics) {

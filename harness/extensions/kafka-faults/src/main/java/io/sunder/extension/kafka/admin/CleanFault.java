@@ -95,7 +95,9 @@ public record CleanFault(String topic, Duration segment, Optional<Duration> dele
 
     @Override
     public Declaration declaration() {
-        return Declaration.confined(PossibleEffects.of(), new Requirement.Api(ApiKeys.INCREMENTAL_ALTER_CONFIGS));
+        return Declaration.confined(
+                PossibleEffects.of().with(new PossibleEffects.Cleaning(topic)),
+                new Requirement.Api(ApiKeys.INCREMENTAL_ALTER_CONFIGS));
     }
 
     /** An internal topic exists only after its first use. It is not among the run's topics. */
