@@ -370,7 +370,8 @@ final class EpisodeGenerator implements Episodes {
                         Stream.of(
                                 episode.cluster().properties(),
                                 episode.workload().get(Workload.PRODUCER),
-                                episode.workload().get(Workload.CONSUMER)))
+                                episode.workload().get(Workload.CONSUMER),
+                                Map.of(Workload.PRODUCER_ACKS.key(), "")))
                 .flatMap(values -> values.keySet().stream())
                 .map(ClusterSpec::name)
                 .filter(name -> !written.contains(name))

@@ -281,12 +281,13 @@ class EpisodeGeneratorTest {
     void everySettingOfAnEpisodeAndOfItsUserIsInEffect() {
         EpisodeGenerator generator = generator(
                 "kafka", Map.of("min.insync.replicas", "1"), Runtimes.named("simulation"), FeatureChoice.RANDOM);
-        // A later feature can choose the other group protocol.
-        var ofOneProtocol = new UncheckedSettings(List.of(
+        // A later feature can choose the other group protocol, or fewer producers.
+        var overridden = new UncheckedSettings(List.of(
                 "heartbeat.interval.ms",
                 "session.timeout.ms",
                 "partition.assignment.strategy",
-                "group.remote.assignor"));
+                "group.remote.assignor",
+                "producer-acks"));
         Set<String> warnings = new TreeSet<>();
         for (int i = 1; i <= 500; i++) {
             Scenario scenario = generator.scenario(generator.draw(draws), i);
@@ -296,7 +297,7 @@ class EpisodeGeneratorTest {
                     .isTrue();
             warnings.addAll(RequestComparison.beforeStart(ScheduleFile.replaySettings(
                     Map.of(),
-                    scenario.withLimits(scenario.limits().withUnchecked(ofOneProtocol)),
+                    scenario.withLimits(scenario.limits().withUnchecked(overridden)),
                     "name: s",
                     Path.of(""))));
         }
