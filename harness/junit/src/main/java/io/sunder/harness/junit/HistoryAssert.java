@@ -9,6 +9,7 @@ import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
+import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.ArrayList;
@@ -61,9 +62,11 @@ public final class HistoryAssert {
      * Sunder's workload alone can make a run valid.
      */
     Item clientWrites() {
-        boolean wrote = verdict().clients().stream()
-                .anyMatch(own -> own.hasCheckedWrites()
-                        || !verdict().guarantees().waived().isEmpty());
+        // Writes that the verdict reports as unchecked are its item, which the test may expect.
+        boolean wrote = verdict().clients().stream().anyMatch(ClientCoverage::hasCheckedWrites)
+                || !verdict().guarantees().waived().isEmpty()
+                || verdict().unknown().stream()
+                        .anyMatch(reason -> reason.kind() == UnknownReason.Kind.CLIENTS_NOT_CHECKED);
         return wrote
                 ? new Item.Check("your clients have written", 1, 0)
                 : new Item.Untested(
