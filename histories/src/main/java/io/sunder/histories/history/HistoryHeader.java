@@ -330,11 +330,13 @@ public record HistoryHeader(
      * @param rate the sends per second
      * @param openLoop false if the producers wait at a limit of sends in flight
      * @param written whether the scenario or an option states the rate, as opposed to a default
+     * @param upperLimit whether the scenario declares it as only an upper limit
      */
     public record Load(
             @StrictJson.Minimum(1) long rate,
             boolean openLoop,
-            @StrictJson.OmittedIfEmpty boolean written) {}
+            @StrictJson.OmittedIfEmpty boolean written,
+            @StrictJson.OmittedIfEmpty boolean upperLimit) {}
 
     /**
      * The requirements for a valid verdict. They are part of the header, so that checking the file alone gives the same

@@ -204,6 +204,16 @@ class FaultImpactTest {
         assertThat(verdict.outcome()).isEqualTo(outcome);
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, VALID", "5, UNKNOWN"})
+    void aQuarterOfAnUpperLimitMustBeOffered(int rate, Verdict.Outcome outcome) throws Exception {
+        sends(0, 20, 10);
+
+        Verdict verdict = check("load={'rate':%d,'open-loop':false,'written':true,'upper-limit':true}".formatted(rate));
+
+        assertThat(verdict.outcome()).isEqualTo(outcome);
+    }
+
     /** Adds 20 s in which a blocked producer invokes a send only when the previous one has been acknowledged. */
     private void blockedDuring(String fault, int latencySeconds, String atStart, String atEnd) {
         sends(0, 100, 10);

@@ -28,7 +28,7 @@ record EarlierCampaign(Path directory, List<RunSummary> results, List<String> di
                 directory,
                 file.latest().stream()
                         .filter(result ->
-                                plan.identities().containsKey(result.key().scenario()))
+                                plan.identities().containsKey(result.key().testedScenario()))
                         .map(result -> result.against(baseline))
                         .toList(),
                 JobFile.differences(new JobFile(directory).read(), plan.identities()),

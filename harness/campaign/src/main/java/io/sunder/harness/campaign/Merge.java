@@ -198,6 +198,7 @@ public final class Merge {
         // uses the last one, so pending and failed results are sorted last.
         all.sort(Comparator.comparingLong((RunSummary result) -> result.key().seed())
                 .thenComparing(result -> result.result() == Result.FAILED)
+                .thenComparing(RunSummary::hasCertainlyFailed)
                 .thenComparing(RunSummary::isPending));
         runs.unlink();
         directory.results().write(all);

@@ -79,7 +79,7 @@ final class UpCommand implements Callable<Integer> {
             throw new UsageException("write -- before the command: sunder up SCENARIO -- COMMAND");
         }
         program.stream().findFirst().ifPresent(this::requireExecutable);
-        options.withOwnClients();
+        options.expectOwnClients();
         Scenario written = named.isEmpty()
                 ? options.parse("up", DEFAULT_SCENARIO)
                 : options.parse(named.get(0), ScenarioLibrary.resolve(named.get(0)));

@@ -265,28 +265,22 @@ public record Scenario(
 
         /** Returns a copy in which a longer outage is a violation. */
         public Limits withMaxUnavailable(Duration limit) {
-            return new Limits(
-                    time,
-                    afterLastHeal,
-                    recovery,
-                    minAcknowledged,
-                    unavailable,
-                    Optional.of(limit),
-                    maxSendLatency,
-                    traceMb,
-                    allowMissingEvidence,
-                    unchecked);
+            return withChecks(Optional.of(limit), unchecked);
         }
 
         /** Returns a copy in which other settings need not have an effect. */
         public Limits withUnchecked(UncheckedSettings settings) {
+            return withChecks(maxUnavailable, settings);
+        }
+
+        private Limits withChecks(Optional<Duration> outage, UncheckedSettings settings) {
             return new Limits(
                     time,
                     afterLastHeal,
                     recovery,
                     minAcknowledged,
                     unavailable,
-                    maxUnavailable,
+                    outage,
                     maxSendLatency,
                     traceMb,
                     allowMissingEvidence,

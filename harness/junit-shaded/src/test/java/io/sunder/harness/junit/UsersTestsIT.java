@@ -165,6 +165,20 @@ class UsersTestsIT {
     }
 
     @Test
+    void aWaiverDoesNotStandForWrites() {
+        String message = failureOf(engine(WaivesAndForgets.class).execute()).getMessage();
+
+        assertTrue(message.contains("the test has clientTopics"), message);
+    }
+
+    @SunderTest(
+            target = "target-broker",
+            brokers = 1,
+            clientTopics = "payments",
+            settings = "allow-missing-evidence: true")
+    static class WaivesAndForgets extends ForgetsToConnect {}
+
+    @Test
     void aClassWithASharedClusterFailsIfItsClientsNeverWrote() {
         EngineExecutionResults results = engine(SharesAndForgets.class).execute();
 

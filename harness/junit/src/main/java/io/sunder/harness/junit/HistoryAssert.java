@@ -62,11 +62,13 @@ public final class HistoryAssert {
      * Sunder's workload alone can make a run valid.
      */
     Item clientWrites() {
-        // Writes that the verdict reports as unchecked are its item, which the test may expect.
-        boolean wrote = verdict().clients().stream().anyMatch(ClientCoverage::hasCheckedWrites)
-                || !verdict().guarantees().waived().isEmpty()
+        // The verdict decides on writes that it could not check, so a test can expect or waive that.
+        boolean decided = !verdict().guarantees().waived().isEmpty()
                 || verdict().unknown().stream()
                         .anyMatch(reason -> reason.kind() == UnknownReason.Kind.CLIENTS_NOT_CHECKED);
+        boolean wrote = verdict().clients().stream()
+                .anyMatch(own ->
+                        own.hasCheckedWrites() || (decided && !own.unchecked().isEmpty()));
         return wrote
                 ? new Item.Check("your clients have written", 1, 0)
                 : new Item.Untested(

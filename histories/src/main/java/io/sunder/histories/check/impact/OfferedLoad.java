@@ -36,6 +36,9 @@ public final class OfferedLoad {
     /** The same during a fault, which may block the producers for a part of its time. */
     private static final double SHARE_DURING_FAULT = 0.5;
 
+    /** The same for a rate that is only an upper limit, which says nothing about the time of a fault. */
+    private static final double SHARE_OF_UPPER_LIMIT = 0.25;
+
     /** The shortest time over which a rate is checked, since a rate is a number of sends per second. */
     private static final double MIN_SECONDS = 1;
 
@@ -62,22 +65,26 @@ public final class OfferedLoad {
             return;
         }
         boolean open = load.get().openLoop();
+        boolean upperLimit = load.get().upperLimit();
+        double withoutFaults = upperLimit ? SHARE_OF_UPPER_LIMIT : FULL_SHARE;
         List<FaultImpact> rows = ImpactTable.of(history, run.partitions().partitions());
         Map<Part, SendTotals> parts = SendTotals.byPart(history);
         for (int i = 0; i < rows.size(); i++) {
             FaultImpact row = rows.get(i);
-            double required = (row.faults().isEmpty() ? FULL_SHARE : SHARE_DURING_FAULT)
+            double required = (row.faults().isEmpty() ? withoutFaults : SHARE_DURING_FAULT)
                     * (double) load.get().rate();
             SendTotals sends = parts.getOrDefault(new Part(FaultPeriods.WITHOUT_FAULTS + i, false), new SendTotals());
-            if ((open || row.faults().isEmpty())
+            if (((open && !upperLimit) || row.faults().isEmpty())
                     && fallsShort((double) sends.offered(), required, seconds(row))
                     && fallsShort((double) sends.offered(), required, nanosWithoutOutage(run, rows, sends) / 1e9)) {
-                report.add(new UnknownReason(
-                        UnknownReason.Kind.RATE_NOT_OFFERED,
-                        "vacuous: " + describe(row, load.get())
-                                + (open
-                                        ? ", and no outage explains that"
-                                        : "; raise or remove 'in-flight', or list 'rate' in 'unchecked-settings'")));
+                report.add(
+                        new UnknownReason(
+                                UnknownReason.Kind.RATE_NOT_OFFERED,
+                                "vacuous: " + describe(row, load.get())
+                                        + (open ? ", and no outage explains that" : "; raise or remove 'in-flight'")
+                                        + (upperLimit
+                                                ? ""
+                                                : "; if the rate is only an upper limit, list 'rate' in 'unchecked-settings'")));
                 return;
             }
         }

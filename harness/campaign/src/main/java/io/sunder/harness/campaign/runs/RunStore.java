@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -74,17 +75,22 @@ public final class RunStore {
                 ? RunDirectory.create(destination.root, name.getName(0).toString(), Instant.now())
                         .path()
                 : destination.root.resolve(name);
-        try (Stream<Path> files = Files.find(found.get(), Integer.MAX_VALUE, (path, file) -> file.isRegularFile())) {
-            for (Path file : files.toList()) {
-                Path target = copy.resolve(found.get().relativize(file));
-                Files.createDirectories(target.getParent());
-                Files.copy(file, target);
-            }
-        }
+        copyFiles(found.get(), copy);
         // A relative path stays relative, so that the summaries are valid on another machine too.
         Path inStore = destination.root.relativize(copy);
         return result.withRunPath(
                 destination.parent.resolve("runs").resolve(inStore).toString());
+    }
+
+    /** Copies the files of a run into a new run directory. Links are left out. */
+    public static void copyFiles(Path run, Path copy) throws IOException {
+        try (Stream<Path> files = Files.find(run, Integer.MAX_VALUE, (path, file) -> file.isRegularFile())) {
+            for (Path file : files.toList()) {
+                Path target = copy.resolve(run.relativize(file));
+                Files.createDirectories(target.getParent());
+                Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
     }
 
     /** Deletes the {@code latest} links. CI tools follow them, and would archive a run three times. */

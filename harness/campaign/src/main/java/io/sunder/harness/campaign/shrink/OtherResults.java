@@ -44,10 +44,11 @@ public final class OtherResults {
         return watcher.watchCandidates(runner, original);
     }
 
-    /** Removes the results that a fresh call has replaced from the file, and returns those that are not accepted. */
+    /** Removes the results that a fresh call has replaced with their runs, and returns those that are not accepted. */
     public List<RunSummary> save() {
         if (file.exists()) {
             file.write(results);
+            file.runs().removeAllBut(results);
         }
         return results.stream().filter(RunSummary::hasCertainlyFailed).toList();
     }

@@ -5,6 +5,7 @@ import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.RunExecutor;
+import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
@@ -15,9 +16,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -142,13 +141,7 @@ public final class OtherViolations {
     private String copy(Path run, RunSummary result) throws IOException {
         Path copy = RunDirectory.create(store, result.key().scenario(), Instant.now())
                 .path();
-        try (Stream<Path> files = Files.find(run, Integer.MAX_VALUE, (path, file) -> file.isRegularFile())) {
-            for (Path file : files.toList()) {
-                Path target = copy.resolve(run.relativize(file));
-                Files.createDirectories(target.getParent());
-                Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
+        RunStore.copyFiles(run, copy);
         return copy.toString();
     }
 }

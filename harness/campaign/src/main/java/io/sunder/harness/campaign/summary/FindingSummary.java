@@ -79,7 +79,7 @@ public record FindingSummary(List<FindingSection> sections) {
         for (CauseSummary cause : causes) {
             if (cause.group() == Group.NEW) {
                 RunSummary run = cause.example();
-                baseline.resemblance(cause.signature().orElseThrow(), run.key().scenario(), run.provenance())
+                baseline.resemblance(cause.signature().orElseThrow(), run.key().testedScenario(), run.provenance())
                         .ifPresent(text -> lines.add(cause.name() + " " + text));
                 run.directory()
                         .ifPresent(directory -> (cause.bug().isPresent() ? lines : others)

@@ -37,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /**
  * Shrinks one run of each cause that has failed a job, and then confirms it on real nodes if it was simulated. The
@@ -59,21 +58,18 @@ final class FollowUps {
     private final ResultFile journal;
     private final TriagedJob job;
     private final Optional<ReferenceBuild> reference;
-    private final UnaryOperator<RunSummary> prepare;
     private final ParallelRunner runner;
     private final ResultListener listener;
 
-    /** Creates the follow-ups of a job. {@code prepare} gives a new result its first answers from the reference. */
+    /** Creates the follow-ups of a job. */
     FollowUps(
             ResultFile journal,
             TriagedJob job,
             Optional<ReferenceBuild> reference,
-            UnaryOperator<RunSummary> prepare,
             ParallelRunner runner,
             ResultListener listener) {
         this.journal = journal;
         this.job = job;
-        this.prepare = prepare;
         this.reference = reference;
         this.runner = runner;
         this.listener = listener;
@@ -161,8 +157,8 @@ final class FollowUps {
                             + 1;
                     RunSummary keyed = found.withKey(finding.key().inTriage(number));
                     String remark = "found while shrinking or confirming " + finding.key();
-                    RunSummary added = journal.add(
-                            prepare.apply(keyed.withKey(job.keyOfAdded(keyed)).withRemark(remark)));
+                    RunSummary added =
+                            journal.add(keyed.withKey(job.keyOfAdded(keyed)).withRemark(remark));
                     listener.followedUp(added, remark + ": " + added.anomalies());
                 });
         others.ignore(finding, finding.findings().groups());

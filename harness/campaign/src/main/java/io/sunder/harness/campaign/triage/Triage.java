@@ -74,15 +74,12 @@ public final class Triage {
         this.budget = budget;
         this.jobs = jobs;
         this.comparison = reference.map(other -> other.compare(job, journal, runner, listener));
-        this.followUps = new FollowUps(journal, job, reference, this::prepare, runner, listener);
+        this.followUps = new FollowUps(journal, job, reference, runner, listener);
     }
 
     /** Returns a new result as it enters the journal: with its origin, its tickets and its first answers. */
     public RunSummary classify(RunSummary result, Origin origin) {
-        return prepare(result.withOrigin(origin).against(job.baseline()));
-    }
-
-    private RunSummary prepare(RunSummary known) {
+        RunSummary known = result.withOrigin(origin).against(job.baseline());
         return comparison.map(session -> session.prepare(known)).orElse(known);
     }
 

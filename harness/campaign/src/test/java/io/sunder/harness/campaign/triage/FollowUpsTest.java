@@ -109,7 +109,7 @@ class FollowUpsTest {
         };
         ParallelRunner runner = new ParallelRunner(new OngoingRuns(), forbidden, System::nanoTime);
 
-        new FollowUps(journal, new UnusedJob(), Optional.empty(), result -> result, runner, (planned, result) -> {})
+        new FollowUps(journal, new UnusedJob(), Optional.empty(), runner, (planned, result) -> {})
                 .takeNext(Duration.ofMinutes(1));
 
         assertThat(journal.latest().get(0).details()).anyMatch(line -> line.contains("ran on an existing cluster"));

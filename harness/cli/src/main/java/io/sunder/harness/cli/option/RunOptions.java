@@ -41,9 +41,9 @@ public final class RunOptions {
     private boolean adapt;
 
     /** For each scenario that was parsed, by its source, the required faults that {@code --adapt} has omitted. */
-    private boolean ownClients;
-
     private final Map<String, List<String>> omitted = new LinkedHashMap<>();
+
+    private boolean ownClients;
 
     @Option(names = "--brokers", paramLabel = "N", description = "Number of brokers.")
     private Optional<Integer> brokers = Optional.empty();
@@ -166,9 +166,8 @@ public final class RunOptions {
     }
 
     /** Declares that the user's own clients take part in the scenarios that are parsed from now on. */
-    public RunOptions withOwnClients() {
+    public void expectOwnClients() {
         ownClients = true;
-        return this;
     }
 
     /**

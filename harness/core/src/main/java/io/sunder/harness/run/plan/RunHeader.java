@@ -113,8 +113,6 @@ public final class RunHeader {
      */
     private static Optional<HistoryHeader.Load> load(Scenario scenario) {
         WorkloadSettings workload = scenario.workload();
-        boolean required =
-                workload.hasWrittenRate() && !scenario.limits().unchecked().coversRate();
         int percent = workload.application().stream()
                 .flatMap(application -> application.inputs().stream())
                 .mapToInt(input -> input.topic()
@@ -126,7 +124,11 @@ public final class RunHeader {
         long sends = workload.get(Workload.RATE) - 2L * workload.get(TxnWorkload.OFFSET_COMMITTERS);
         return Optional.of(sends * percent / 100)
                 .filter(rate -> rate > 0)
-                .map(rate -> new HistoryHeader.Load(rate, workload.isOpenLoop(), required));
+                .map(rate -> new HistoryHeader.Load(
+                        rate,
+                        workload.isOpenLoop(),
+                        workload.hasWrittenRate(),
+                        scenario.limits().unchecked().coversRate()));
     }
 
     public static boolean isIdempotent(Scenario scenario) {

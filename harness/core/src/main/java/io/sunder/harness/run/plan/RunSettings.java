@@ -18,7 +18,6 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.scenario.UncheckedSettings;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.workloads.time.Clock;
 import java.nio.file.Path;
@@ -91,14 +90,12 @@ public record RunSettings(
 
     /**
      * Returns these settings for another target as it is: without the planted defects and the node image of this one.
-     * It may lack settings that this one has.
      */
     public RunSettings withUnmodifiedTarget(String target) {
         Map<String, String> properties = new HashMap<>(scenario.cluster().properties());
         properties.keySet().removeIf(name -> name.split("@", 2)[0].equals(BuiltInBroker.DEFECT_PROPERTY));
-        Scenario other = scenario.withTarget(target)
-                .withCluster(scenario.cluster().withProperties(properties))
-                .withUnchecked(UncheckedSettings.ALL.patterns());
+        Scenario other =
+                scenario.withTarget(target).withCluster(scenario.cluster().withProperties(properties));
         ImageSettings kept = images.forOtherTargets();
         return new RunSettings(other, text, store, engine, readyTimeout, runtime, kept, jvmOptions, simulation);
     }

@@ -47,7 +47,8 @@ import org.apache.kafka.common.config.TopicConfig;
  * its group until its session expires.
  *
  * <p>An episode has the requirements of the scenario, so a loss that its settings permit is a violation. An episode
- * drops the default requirement only if a fault of {@code --fault} replaces those settings.
+ * drops the default requirement only if a fault of {@code --fault} replaces those settings. For a loss that
+ * faults alone explain, see {@link EpisodeExecutor#excusingFaults}.
  */
 final class ScenarioEpisodes implements Episodes {
     private static final int MIN_DURATION_MS = 500;

@@ -82,8 +82,9 @@ record Zones(List<String> named, boolean spread, boolean setsRack) {
                         + " broker.rack can name others");
             } else if (possible.size() > 1 && !node.zones().spread && count.isEmpty()) {
                 possible = possible.subList(0, 1);
-                notes.assumed("nodes share a zone where nothing enforces their spread, which 'rack' does not; add"
-                        + " topologySpreadConstraints to their pods, or state the number of zones with --zones");
+                notes.untested(
+                        "the failure of a zone, since nothing enforces the spread of the nodes, and 'rack' does not; add"
+                                + " topologySpreadConstraints to their pods, or state the number of zones with --zones");
             } else if (node.zones().named.isEmpty()) {
                 notes.assumed("the nodes are spread over " + assumed.size()
                         + " zones; --zones, a node affinity or broker.rack can state others");

@@ -63,7 +63,7 @@ class UnreadTopicsTest extends InputFixture {
                 #!/bin/bash
                 set -euo pipefail
                 log() { echo "$(date): $1; ok" >&2; }
-                cat > /tmp/admin <<EOF
+                cat > admin.properties <<EOF
                 some text
                 EOF
                 for i in $(seq 1 $((2 * 5))); do

@@ -17,6 +17,7 @@ import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.runtime.process.InstrumentedJar;
+import io.sunder.harness.scenario.UncheckedSettings;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Provenance.Software;
 import java.nio.charset.StandardCharsets;
@@ -89,7 +90,9 @@ public final class Reference implements ReferenceBuild {
 
     /** Returns the settings of a run with this reference in place of the build under test, and without coverage. */
     RunSettings settings(RunSettings tested) {
-        return tested.withUnmodifiedTarget(target.toString())
+        RunSettings other = tested.withUnmodifiedTarget(target.toString());
+        // The reference may lack settings that the build has.
+        return other.withScenario(other.scenario().withUnchecked(UncheckedSettings.ALL.patterns()), other.text())
                 .withJvmOptions(tested.jvmOptions().stream()
                         .filter(option -> !option.equals(InstrumentedJar.OPTION))
                         .toList());
@@ -109,7 +112,7 @@ public final class Reference implements ReferenceBuild {
         Software release = new Software(target.family(), target.expectedVersion(), Optional.empty());
         Optional<Provenance> tested = result.provenance().map(run -> run.withBroker(release));
         return Baseline.kafka()
-                .classify(List.of(group), result.key().scenario(), tested)
+                .classify(List.of(group), result.key().testedScenario(), tested)
                 .get(0)
                 .isKnown();
     }
