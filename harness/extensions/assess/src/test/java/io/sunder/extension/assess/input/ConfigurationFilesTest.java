@@ -137,7 +137,7 @@ class ConfigurationFilesTest extends InputFixture {
                 files, Optional.empty(), new ClusterSize(Optional.empty(), Optional.ofNullable(stated)));
 
         assertThat(zones(read)).isEqualTo(zones);
-        assertThat(notes(read).stream().anyMatch(note -> note.contains("nothing enforces")))
+        assertThat(untested(read).stream().anyMatch(note -> note.contains("nothing enforces")))
                 .isEqualTo(!zones.contains("zone-b"));
     }
 
@@ -166,7 +166,7 @@ class ConfigurationFilesTest extends InputFixture {
     void aShortRetentionOfAnyTopicIsUntested(String ofBrokers, String ofTopic, int notes) throws IOException {
         add(
                 "kafka.yaml",
-                KAFKA.replace("min.insync.replicas: 2", ofBrokers)
+                KAFKA.replace("min.insync.replicas: 2", ofBrokers).replace("rack: {topologyKey: zone}, ", "")
                         + pool("roles: [broker, controller], replicas: 3")
                         + topic("a", "replicas: 3, config: {retention.ms: -1}")
                         + topic("b", "replicas: 3, config: {" + ofTopic + "}"));
