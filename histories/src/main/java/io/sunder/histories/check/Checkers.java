@@ -289,6 +289,7 @@ final class Checkers {
                                 .map(wait -> sends.withReadDelay(wait.millis(), wait.consumer()))
                                 .orElse(sends)),
                 CleanedRecords.count(history, number),
+                RemoteReads.wasReadRemotely(history, index),
                 index.groupDeliveries(),
                 lastReadNanos,
                 DumpCoverage.of(index.name(), index.replicas().dumpedLogs()),

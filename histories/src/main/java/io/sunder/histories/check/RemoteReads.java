@@ -1,12 +1,12 @@
 package io.sunder.histories.check;
 
+import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.ClusterTimeline.LocalStart;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -15,23 +15,22 @@ final class RemoteReads {
     private RemoteReads() {}
 
     /** Returns the tiered topics without such a read, sorted by name. */
-    static List<String> untestedTopics(HistoryIndex history) {
-        Map<String, LocalStart> localStarts = history.cluster().localStarts();
+    static List<String> untestedTopics(HistoryIndex history, CheckResult checked) {
         Set<String> topics = new TreeSet<>();
-        localStarts.keySet().forEach(partition -> topics.add(HeaderTopic.nameOf(partition)));
-        for (int id = 0; id < history.partitionCount() && !topics.isEmpty(); id++) {
-            PartitionIndex partition = history.partition(id);
-            LocalStart start = localStarts.get(partition.name());
-            if (start != null && wasReadRemotely(partition.records(), start)) {
-                topics.remove(HeaderTopic.nameOf(partition.name()));
-            }
-        }
+        history.cluster().localStarts().keySet().forEach(partition -> topics.add(HeaderTopic.nameOf(partition)));
+        checked.partitions().stream()
+                .filter(CheckResult.PartitionSummary::readRemotely)
+                .forEach(partition -> topics.remove(HeaderTopic.nameOf(partition.name())));
         return List.copyOf(topics);
     }
 
-    private static boolean wasReadRemotely(Records records, LocalStart start) {
-        return records.firstBetween(
-                        0, start.offset(), row -> records.wasRead(row) && records.lastRead(row) > start.event())
-                != Records.NONE;
+    /** Returns whether a partition has such a read. Only the pass that checks the partition has its records. */
+    static boolean wasReadRemotely(HistoryIndex history, PartitionIndex partition) {
+        LocalStart start = history.cluster().localStarts().get(partition.name());
+        Records records = partition.records();
+        return start != null
+                && records.firstBetween(
+                                0, start.offset(), row -> records.wasRead(row) && records.lastRead(row) > start.event())
+                        != Records.NONE;
     }
 }

@@ -66,7 +66,7 @@ final class UnknownReasons {
                         .shortReread()
                         .ifPresent(message ->
                                 unknown.addUnread(Kind.INCOMPLETE_REREAD, message, List.of(partition.name()))));
-        RemoteReads.untestedTopics(history)
+        RemoteReads.untestedTopics(history, checked)
                 .forEach(topic -> unknown.add(
                         Kind.NO_REMOTE_READ,
                         "vacuous: no record of the tiered topic " + topic

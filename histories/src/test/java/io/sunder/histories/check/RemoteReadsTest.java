@@ -2,9 +2,9 @@ package io.sunder.histories.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ class RemoteReadsTest {
             2 | {"orders-0":5,"totals-0":5} | false
             """)
     void eachTieredTopicNeedsAReadOfARecordThatNoReplicaHas(
-            int position, String offsets, boolean valid, @TempDir Path directory) throws IOException {
+            int position, String offsets, boolean valid, @TempDir Path directory) throws Exception {
         List<String> events = new ArrayList<>(SEND_AND_READ);
         events.add(
                 position,
@@ -38,7 +38,10 @@ class RemoteReadsTest {
         List<String> lines = new ArrayList<>();
         events.forEach(event -> lines.add("{\"index\":" + lines.size() + "," + event + "}"));
 
-        Verdict verdict = HistoryCheck.check(Files.write(directory.resolve("history.jsonl"), lines));
+        Path history = Files.write(directory.resolve("history.jsonl"), lines);
+        Verdict verdict = HistoryCheck.check(history);
+        Verdict inPasses = MultiPassCheck.check(HistorySource.of(history), 10, directory, 1, progress -> {});
+        assertEquals(verdict.unknown(), inPasses.unknown());
 
         assertEquals(valid ? Verdict.Outcome.VALID : Verdict.Outcome.UNKNOWN, verdict.outcome());
         assertEquals(

@@ -71,6 +71,7 @@ public record CheckResult(
      * @param stalls the stalls after the last heal
      * @param availability present if sends were attempted
      * @param cleanedRecords the number of records that compaction or retention removed, if they can have
+     * @param readRemotely whether a client read a record that only the remote storage had
      * @param groupDeliveries the number of records that polls returned to members of groups
      * @param lastReadNanos the time of the last read of a record that no final read has verified, if there is one
      * @param dumps present if the history has dumps of the partition's replicas
@@ -83,6 +84,7 @@ public record CheckResult(
             List<StalledService> stalls,
             Optional<Availability> availability,
             Optional<Long> cleanedRecords,
+            boolean readRemotely,
             long groupDeliveries,
             Optional<Long> lastReadNanos,
             Optional<DumpCoverage> dumps,
