@@ -187,7 +187,7 @@ final class BrokerServer implements AutoCloseable {
         TopicCreation creation = new TopicCreation(settings.nodeId(), controller);
         OffsetQueries offsets = new OffsetQueries(core);
         MetadataHandler metadata = new MetadataHandler(core, directory.meta(), settings.autoCreateTopics(), creation);
-        DescribeHandlers describe = new DescribeHandlers(core, directory, settings.all(), settings.logDefaults());
+        DescribeHandlers describe = new DescribeHandlers(core, directory, settings, settings.logDefaults());
         int maxFetchBytes = settings.number("fetch.max.bytes", 55 << 20);
         Map<ApiKeys, RequestHandler> handlers = new EnumMap<>(ApiKeys.class);
         handlers.put(ApiKeys.PRODUCE, new ProduceHandler(core));

@@ -41,6 +41,7 @@ import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
+import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 import org.apache.kafka.common.requests.DescribeLogDirsRequest;
 import org.apache.kafka.common.requests.DescribeLogDirsResponse;
 import org.apache.kafka.common.requests.DescribeTopicPartitionsRequest;
@@ -52,7 +53,7 @@ import org.apache.kafka.common.requests.DescribeTopicPartitionsResponse;
  * @param file the broker's {@code server.properties}
  * @param defaults the default log settings
  */
-record DescribeHandlers(BrokerCore core, LogDirectory directory, Map<String, String> file, LogConfig defaults) {
+record DescribeHandlers(BrokerCore core, LogDirectory directory, SettingValues file, LogConfig defaults) {
     private static final byte BROKERS = 1;
 
     /** Settings whose values no client may read. This broker uses none of them, but its file may have them. */
@@ -167,7 +168,7 @@ record DescribeHandlers(BrokerCore core, LogDirectory directory, Map<String, Str
                 putAll(settings, core.image().settings("topic:" + name), ConfigSource.TOPIC_CONFIG);
             }
             case BROKER -> {
-                putAll(settings, name.isEmpty() ? Map.of() : file, ConfigSource.STATIC_BROKER_CONFIG);
+                putAll(settings, name.isEmpty() ? Map.of() : file.all(), ConfigSource.STATIC_BROKER_CONFIG);
                 putAll(settings, core.image().settings("broker:" + name), ConfigSource.DYNAMIC_BROKER_CONFIG);
             }
             default -> {
@@ -184,11 +185,12 @@ record DescribeHandlers(BrokerCore core, LogDirectory directory, Map<String, Str
     private Map<String, String> topicDefaults() {
         Map<String, String> values = new TreeMap<>(defaults.settings());
         Map.of("min.insync.replicas", "1", "unclean.leader.election.enable", "false")
-                .forEach((key, defaultValue) -> values.put(key, file.getOrDefault(key, defaultValue)));
+                .forEach((key, defaultValue) -> values.put(key, file.all().getOrDefault(key, defaultValue)));
         return values;
     }
 
-    private static void putAll(
+    /** Like Kafka, reports the type UNKNOWN for a name in the file that is no setting of this broker. */
+    private void putAll(
             Map<String, DescribeConfigsResourceResult> settings, Map<String, String> values, ConfigSource source) {
         values.forEach((key, value) -> settings.put(
                 key,
@@ -196,6 +198,10 @@ record DescribeHandlers(BrokerCore core, LogDirectory directory, Map<String, Str
                         .setName(key)
                         .setIsSensitive(SENSITIVE.matcher(key).find())
                         .setValue(SENSITIVE.matcher(key).find() ? null : value)
+                        .setConfigType(
+                                (source == ConfigSource.STATIC_BROKER_CONFIG && file.isIgnored(key))
+                                        ? ConfigType.UNKNOWN.id()
+                                        : ConfigType.STRING.id())
                         .setConfigSource(source.id())));
     }
 

@@ -27,10 +27,15 @@ class SettingValues {
         return new TreeMap<>(values);
     }
 
-    /** Returns a warning for each setting that was never read. Call it after startup. */
+    /** Returns whether a setting is given, but was never read. Call it after startup. */
+    boolean isIgnored(String key) {
+        return values.containsKey(key) && !usedKeys.contains(key) && !LogConfig.isBrokerLogSetting(key);
+    }
+
+    /** Returns a warning for each setting that is ignored. */
     List<String> warnings() {
         return all().keySet().stream()
-                .filter(key -> !usedKeys.contains(key) && !LogConfig.isBrokerLogSetting(key))
+                .filter(this::isIgnored)
                 .map(key -> key + " is not a setting of this broker and is ignored"
                         + nearestUsedKey(key)
                                 .map(near -> "; did you mean " + near + "?")

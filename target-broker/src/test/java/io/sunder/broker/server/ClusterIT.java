@@ -270,6 +270,22 @@ class ClusterIT {
     }
 
     @Test
+    void reportsNoTypeForASettingThatItIgnores() throws Exception {
+        end();
+        start(directory.resolve("second"), Map.of("num.replica.fetchers", "4", "fetch.max.bytes", "2000000"));
+        ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
+        Config config = admin.describeConfigs(List.of(broker))
+                .all()
+                .get(20, TimeUnit.SECONDS)
+                .get(broker);
+        assertEquals(
+                ConfigEntry.ConfigType.UNKNOWN,
+                config.get("num.replica.fetchers").type());
+        assertEquals(
+                ConfigEntry.ConfigType.STRING, config.get("fetch.max.bytes").type());
+    }
+
+    @Test
     void listsOffsetsByPositionAndTimestamp() throws Exception {
         try (KafkaProducer<String, String> producer = producer("all", true)) {
             for (int i = 0; i < 10; i++) {
