@@ -256,6 +256,11 @@
         <version>2.2.2</version>
       </dependency>
       <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>4.4.1</version>
+      </dependency>
+      <dependency>
         <groupId>us.bpsm</groupId>
         <artifactId>edn-java</artifactId>
         <version>0.7.1</version>

@@ -34,6 +34,10 @@
       <artifactId>fastutil-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
+    </dependency>
+    <dependency>
       <groupId>us.bpsm</groupId>
       <artifactId>edn-java</artifactId>
     </dependency>

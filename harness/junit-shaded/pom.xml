@@ -383,6 +383,10 @@
                   <shadedPattern>io.sunder.shaded.com.google.gson.</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>de.siegmar.</pattern>
+                  <shadedPattern>io.sunder.shaded.de.siegmar.</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>us.bpsm.</pattern>
                   <shadedPattern>io.sunder.shaded.us.bpsm.</shadedPattern>
                 </relocation>

@@ -28,6 +28,10 @@
           <artifactId>*</artifactId>
         </exclusion>
         <exclusion>
+          <groupId>de.siegmar</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
           <groupId>us.bpsm</groupId>
           <artifactId>*</artifactId>
         </exclusion>

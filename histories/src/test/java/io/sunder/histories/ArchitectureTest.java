@@ -145,6 +145,7 @@ class ArchitectureTest {
                         "it.unimi.dsi.fastutil..",
                         "com.github.luben.zstd..",
                         "us.bpsm.edn..",
+                        "de.siegmar.fastcsv..",
                         "org.HdrHistogram..",
                         "org.apache.commons.text..",
                         "org.jspecify..")
