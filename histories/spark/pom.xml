@@ -91,6 +91,10 @@
               <pattern>tools.jackson</pattern>
               <shadedPattern>io.sunder.shaded.tools.jackson</shadedPattern>
             </relocation>
+            <relocation>
+              <pattern>org.apache.commons.io</pattern>
+              <shadedPattern>io.sunder.shaded.org.apache.commons.io</shadedPattern>
+            </relocation>
           </relocations>
           <transformers>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">

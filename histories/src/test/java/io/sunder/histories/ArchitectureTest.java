@@ -147,6 +147,7 @@ class ArchitectureTest {
                         "us.bpsm.edn..",
                         "de.siegmar.fastcsv..",
                         "org.HdrHistogram..",
+                        "org.apache.commons.io..",
                         "org.apache.commons.text..",
                         "org.jspecify..")
                 .check(CLASSES);

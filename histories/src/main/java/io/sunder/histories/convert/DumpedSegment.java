@@ -53,7 +53,7 @@ final class DumpedSegment {
             "|", "Found \\d+ invalid bytes .*", "Exception in thread \".*", ToolNotices.EXCEPTION, UNFINISHED_BATCH));
 
     /** The tool prints a replacement for bytes that are not UTF-8; in an ASCII locale, that is a question mark. */
-    private static final Pattern UNDECODABLE = Pattern.compile("\\x{FFFD}|\\x00[^\\x00?]*\\?");
+    private static final Pattern UNDECODABLE = Pattern.compile("[\\x{FFFD}\\p{Cs}]|\\x00[^\\x00?]*\\?");
 
     private static final int MAX_RECORDS = 5_000_000;
 

@@ -1,10 +1,9 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.OpenLog.LogLines;
 import io.sunder.histories.convert.merge.ImportNotes;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.read.HistorySource;
-import java.io.IOException;
+import io.sunder.histories.history.read.TextLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,14 +54,12 @@ public final class ImportFormats {
     /** Returns the first non-blank lines of a file. */
     static List<String> firstLines(HistorySource source) {
         List<String> lines = new ArrayList<>();
-        try (LogLines log = new LogLines(source)) {
+        try (TextLines log = TextLines.of(source)) {
             for (int i = 0; i < DETECTION_LINES && log.next(); i++) {
                 if (!log.text().isBlank()) {
                     lines.add(log.text());
                 }
             }
-        } catch (IOException e) {
-            throw source.unreadable(0, e);
         }
         return lines;
     }

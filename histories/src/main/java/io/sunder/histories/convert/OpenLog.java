@@ -6,18 +6,16 @@ import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.HistorySource;
-import java.io.ByteArrayOutputStream;
+import io.sunder.histories.history.read.TextLines;
 import java.io.Closeable;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** A log that is being imported, with a lookahead of one entry. */
 final class OpenLog implements Closeable {
-    private final LogLines lines;
+    private final HistorySource source;
+    private final TextLines lines;
     private final ClientLog format;
     private final ClientLog.Reader reader;
     private Optional<Entry> next = Optional.empty();
@@ -27,8 +25,9 @@ final class OpenLog implements Closeable {
     private boolean truncated;
     private boolean ended;
 
-    OpenLog(HistorySource source, ClientLog format, List<String> firstLines) throws IOException {
-        this.lines = new LogLines(source);
+    OpenLog(HistorySource source, ClientLog format, List<String> firstLines) {
+        this.source = source;
+        this.lines = TextLines.of(source);
         this.format = format;
         this.reader = format.reader(firstLines);
     }
@@ -57,8 +56,7 @@ final class OpenLog implements Closeable {
                 String text = lines.text();
                 if (text.isBlank()) {
                     continue;
-                } else if (!lines.isTerminated()
-                        && (lines.content.truncation().get().isPresent() || !format.isWhole(text))) {
+                } else if (!lines.isTerminated() && (lines.truncation().isPresent() || !format.isWhole(text))) {
                     truncated = true;
                     break;
                 }
@@ -66,12 +64,10 @@ final class OpenLog implements Closeable {
                 if (entry.isPresent()) {
                     return entry;
                 } else if (firstDamagedLine == 0 && ClientLog.isDamaged(text)) {
-                    firstDamagedLine = lines.line;
+                    firstDamagedLine = lines.number();
                 }
                 skippedLines++;
             }
-        } catch (IOException e) {
-            throw lines.source.unreadable(lines.line, e);
         } catch (MalformedEventException | NumberFormatException e) {
             if (lines.isTerminated()) {
                 throw error(e);
@@ -108,10 +104,8 @@ final class OpenLog implements Closeable {
     /** Returns what could not be read. Call this at the end of the log. */
     List<MissingEvidence> missing() {
         List<MissingEvidence> missing = new ArrayList<>();
-        String name = lines.source.name();
-        lines.content
-                .truncation()
-                .get()
+        String name = source.name();
+        lines.truncation()
                 .or(() -> Optional.of("the last line has no newline, so it may be cut and was ignored")
                         .filter(why -> truncated))
                 .ifPresent(why -> missing.add(MissingEvidence.of("the end of " + name, why)));
@@ -124,66 +118,7 @@ final class OpenLog implements Closeable {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
         lines.close();
-    }
-
-    /** Reads the lines of a text file, up to 1 MiB each. */
-    static final class LogLines implements Closeable {
-        private static final int MAX_LINE_BYTES = 1 << 20;
-
-        private final HistorySource source;
-        private final HistorySource.Content content;
-        private final InputStream in;
-        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        private String text = "";
-        private long line;
-        private boolean terminated = true;
-
-        LogLines(HistorySource source) throws IOException {
-            this.source = source;
-            this.content = source.content();
-            this.in = content.bytes();
-        }
-
-        /** Advances to the next line. Returns false at the end of the file. */
-        boolean next() throws IOException {
-            bytes.reset();
-            int b = in.read();
-            if (b < 0) {
-                return false;
-            }
-            line++;
-            while (b >= 0 && b != '\n') {
-                bytes.write(b);
-                if (bytes.size() > MAX_LINE_BYTES) {
-                    throw error("is longer than 1 MiB");
-                }
-                b = in.read();
-            }
-            terminated = b == '\n';
-            text = bytes.toString(StandardCharsets.UTF_8);
-            text = text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
-            return true;
-        }
-
-        String text() {
-            return text;
-        }
-
-        /** Returns whether the line ends with a newline. Otherwise it is the last line and may be truncated. */
-        boolean isTerminated() {
-            return terminated;
-        }
-
-        /** Creates an exception for the current line. */
-        HistoryException error(String reason) {
-            return source.error(line, reason);
-        }
-
-        @Override
-        public void close() throws IOException {
-            in.close();
-        }
     }
 }

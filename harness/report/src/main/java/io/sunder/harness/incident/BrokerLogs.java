@@ -5,16 +5,12 @@ import io.sunder.harness.cluster.evidence.LogParser;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogLine;
 import io.sunder.harness.incident.LogFinding.Kind;
 import io.sunder.harness.incident.LoggedLeaders.LoggedState;
+import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Truncated;
 import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.history.read.TextLines;
 import io.sunder.histories.verdict.Plurals;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -27,7 +23,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -40,8 +35,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.io.ByteOrderMark;
-import org.apache.commons.io.input.BOMInputStream;
 
 /**
  * The server logs of a Kafka cluster that Sunder did not start. A report shows them, and no verdict depends on them.
@@ -69,7 +62,9 @@ public final class BrokerLogs {
             "LogLoader partition=([\\w.-]+), [^]]*] Corruption found in segment \\d+[^,]*, truncating to offset (\\d{1,18})");
 
     /** The start of a line of a history, in JSON or EDN. */
-    private static final Pattern HISTORY_ROW = Pattern.compile("[\\s\\[(\\uFEFF]*(?:#\\S+ ?)?\\{");
+    private static final Pattern HISTORY_ROW = Pattern.compile("[\\s\\[(]*(?:#\\S+ ?)?\\{");
+
+    private static final Pattern ZEROS_BEFORE_TEXT = Pattern.compile("\\x00++[^\\x00]++");
 
     private static final Pattern NODE_IN_LINE =
             Pattern.compile("\\[(?:\\w+ id|\\w+ (?:\\S+ )?broker|ReplicaFetcher replicaId)=(\\d{1,9})[],]");
@@ -148,54 +143,43 @@ public final class BrokerLogs {
     }
 
     private static Optional<List<String>> firstLines(HistorySource file) {
-        try (BufferedReader in = new BufferedReader(reader(file.content()))) {
-            return Optional.of(in.lines().limit(DETECTION_LINES).toList());
-        } catch (IOException | UncheckedIOException e) {
+        try (TextLines in = TextLines.ofServers(file)) {
+            return Optional.of(texts(in).limit(DETECTION_LINES).toList());
+        } catch (HistoryException e) {
             return Optional.empty(); // reading it as a history reports the error
         }
     }
 
-    /** Reads UTF-8, or the UTF-16 with a byte order mark that Windows PowerShell writes for {@code >}. */
-    private static BoundedLineReader reader(HistorySource.Content content) throws IOException {
-        BOMInputStream bytes = BOMInputStream.builder()
-                .setInputStream(content.bytes())
-                .setByteOrderMarks(ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
-                .get();
-        Charset charset = bytes.hasBOM() ? Charset.forName(bytes.getBOMCharsetName()) : StandardCharsets.UTF_8;
-        return new BoundedLineReader(new InputStreamReader(bytes, charset));
+    private static Stream<String> texts(TextLines in) {
+        return Stream.generate(in::next).takeWhile(found -> found).map(_ -> in.text());
     }
 
     /** {@code damage} gets a clause for each reason why a part of the file was not read. */
     private static <T> T scan(
             HistorySource file, ZoneId zone, Consumer<String> damage, Function<Stream<TimedLine>, T> action) {
-        try {
-            HistorySource.Content content = file.content();
-            try (BoundedLineReader text = reader(content);
-                    BufferedReader in = new BufferedReader(text)) {
-                TimedLine.Parser parser = new TimedLine.Parser(zone);
-                T result = action.apply(in.lines().flatMap(line -> {
-                    Optional<TimedLine> parsed = parser.next(line);
-                    if (parsed.isEmpty() && TimedLine.isDamaged(line)) {
-                        damage.accept(file.where() + " has JSON lines that cannot be read");
-                    } else if (parsed.isEmpty()
-                            && (ELECTION_OR_TRUNCATION.matcher(line).find() || LoggedFailures.isFailure(line))) {
-                        damage.accept(
-                                file.where()
-                                        + " has elections, truncations or failures without a timestamp such as 2025-10-16 09:30:00");
-                    }
-                    return parsed.stream();
-                }));
-                if (!text.isComplete()) {
-                    damage.accept(
-                            file.where() + " has zero bytes in place of text, or a line of more than 1 Mi characters");
+        try (TextLines in = TextLines.ofServers(file)) {
+            TimedLine.Parser parser = new TimedLine.Parser(zone);
+            T result = action.apply(texts(in).flatMap(line -> {
+                // A rotation with copytruncate leaves zeros before all text, and nothing is missing then.
+                if (in.isCut()
+                        || (line.indexOf(0) >= 0
+                                && (in.number() > 1
+                                        || !ZEROS_BEFORE_TEXT.matcher(line).matches()))) {
+                    damage.accept(file.where() + " has zero bytes in place of text, or a line of more than 1 MiB");
                 }
-                content.truncation().get().ifPresent(why -> damage.accept(file.where() + " is incomplete: " + why));
-                return result;
-            }
-        } catch (IOException e) {
-            throw file.unreadable(0, e);
-        } catch (UncheckedIOException e) {
-            throw file.unreadable(0, Objects.requireNonNull(e.getCause()));
+                Optional<TimedLine> parsed = parser.next(line);
+                if (parsed.isEmpty() && TimedLine.isDamaged(line)) {
+                    damage.accept(file.where() + " has JSON lines that cannot be read");
+                } else if (parsed.isEmpty()
+                        && (ELECTION_OR_TRUNCATION.matcher(line).find() || LoggedFailures.isFailure(line))) {
+                    damage.accept(
+                            file.where()
+                                    + " has elections, truncations or failures without a timestamp such as 2025-10-16 09:30:00");
+                }
+                return parsed.stream();
+            }));
+            in.truncation().ifPresent(why -> damage.accept(file.where() + " is incomplete: " + why));
+            return result;
         }
     }
 

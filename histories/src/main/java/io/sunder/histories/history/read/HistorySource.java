@@ -6,47 +6,68 @@ import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.Rows.RowFeed;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.IOSupplier;
 
 /**
- * The source of a history: a file, or a stream such as standard input. The compression (gzip, zstd) and the format
- * (JSON Lines, EDN) are detected from the content. A file can be read repeatedly, a stream only once.
+ * An input: a file, or a stream such as standard input or a pipe. Every file that a user gives to Sunder is opened
+ * here. The compression (gzip, zstd), the encoding and the format of a history (JSON Lines, EDN) are detected from the
+ * content. A file can be read repeatedly, a stream only once.
  */
 public final class HistorySource {
     private static final int DETECTION_BYTES = 4096;
-    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
+    private static final int PREFIX_DETECTION_BYTES = 1 << 16;
 
     private final String where;
     private final String name;
     private final Optional<Path> file;
-    private final Optional<InputStream> stream;
+    private final IOSupplier<InputStream> opener;
     private final Requirements requirements;
 
     private HistorySource(
-            String where, String name, Optional<Path> file, Optional<InputStream> stream, Requirements requirements) {
+            String where, String name, Optional<Path> file, IOSupplier<InputStream> opener, Requirements requirements) {
         this.requirements = requirements;
         this.where = where;
         this.name = name;
         this.file = file;
-        this.stream = stream;
+        this.opener = opener;
     }
 
-    /** Returns a source for a file with any name. */
+    /** Returns a source for a file with any name. If that is a pipe or a device, the source is a stream. */
     public static HistorySource of(Path file) {
+        // On macOS, all readers of a descriptor share one position, even in a regular file.
+        boolean isStream = Files.exists(file)
+                && !Files.isDirectory(file)
+                && (!Files.isRegularFile(file) || file.startsWith("/dev/fd") || file.startsWith("/dev/stdin"));
         return new HistorySource(
                 file.toString(),
                 String.valueOf(file.getFileName()),
-                Optional.of(file),
-                Optional.empty(),
+                isStream ? Optional.empty() : Optional.of(file),
+                isStream ? once(() -> new FileInputStream(file.toFile())) : () -> Files.newInputStream(file),
                 Requirements.DEFAULT);
+    }
+
+    /** A second reader of a stream would find it empty, or wait for ever. */
+    private static IOSupplier<InputStream> once(IOSupplier<InputStream> stream) {
+        AtomicBoolean opened = new AtomicBoolean();
+        return () -> {
+            if (opened.getAndSet(true)) {
+                throw new IOException("a pipe can be read only once");
+            }
+            return stream.get();
+        };
     }
 
     /** Returns a source for standard input, or a substitute for it. The stream is read once, to its end. */
@@ -56,23 +77,26 @@ public final class HistorySource {
 
     /** Returns a source for a stream that is read once, to its end. See {@link #where} and {@link #name}. */
     public static HistorySource of(String where, String name, InputStream in) {
-        return new HistorySource(where, name, Optional.empty(), Optional.of(in), Requirements.DEFAULT);
+        return new HistorySource(where, name, Optional.empty(), once(() -> in), Requirements.DEFAULT);
     }
 
     /** Copies this stream to a file, and returns a source with the same names that can be read repeatedly. */
     public HistorySource copiedTo(Path copy) throws IOException {
-        Files.copy(stream.orElseThrow(), copy, StandardCopyOption.REPLACE_EXISTING);
-        return new HistorySource(where, name, Optional.of(copy), Optional.empty(), requirements);
+        try (InputStream in = opener.get();
+                OutputStream out = Files.newOutputStream(copy)) {
+            IOUtils.copyLarge(in, out);
+        }
+        return of(copy).named(where, name).requiring(requirements);
     }
 
     /** Returns this source with another {@link #where} and {@link #name}. */
     public HistorySource named(String shownWhere, String shownName) {
-        return new HistorySource(shownWhere, shownName, file, stream, requirements);
+        return new HistorySource(shownWhere, shownName, file, opener, requirements);
     }
 
     /** Returns this source, to be checked against requirements in addition to those of its header. */
     public HistorySource requiring(Requirements more) {
-        return new HistorySource(where, name, file, stream, requirements.and(more));
+        return new HistorySource(where, name, file, opener, requirements.and(more));
     }
 
     /** Returns what {@link #requiring} has added. */
@@ -102,7 +126,11 @@ public final class HistorySource {
 
     /** Returns an exception for a read that failed at a line; see {@link #error}. */
     public HistoryException unreadable(long line, IOException cause) {
-        return error(line, "cannot be read: " + IoReason.of(cause));
+        return error(
+                line,
+                cause instanceof CharacterCodingException
+                        ? "is not in the encoding that its byte order mark names; save it as UTF-8"
+                        : "cannot be read: " + IoReason.of(cause));
     }
 
     /** Restores the thread's interrupt flag, and returns an exception for the interrupted read. */
@@ -112,56 +140,65 @@ public final class HistorySource {
     }
 
     /**
-     * Opens the decompressed content, skipping any byte order mark.
+     * Opens the content: decompressed, in UTF-8 without a byte order mark, and without the prefix of Compose or kubectl
+     * if all lines have the same. {@link TextLines} splits it into lines.
      *
-     * @throws HistoryException if the file does not exist
-     * @throws IOException if the file cannot be read
+     * @throws HistoryException if the file does not exist or cannot be read
      */
-    public Content content() throws IOException {
-        Opened opened = openRaw();
-        return new Content(opened.bytes, opened.decompressed::truncation);
+    public Content content() {
+        Content decoded = decoded();
+        List<String> containers = containers(decoded);
+        if (containers.size() != 1) {
+            return decoded;
+        }
+        TextLines lines = new TextLines(this, decoded, LineFeed.MAX_LINE_BYTES, false);
+        return new Content(new PeekStream(new ContainerOutput(lines, containers.get(0))), decoded.truncation());
+    }
+
+    private static List<String> containers(Content content) {
+        byte[] first = content.bytes().peek(1);
+        return first.length == 0 || first[0] == '{' // a history is checked without loading the patterns
+                ? List.of()
+                : ContainerOutput.containers(
+                        new String(content.bytes().peek(PREFIX_DETECTION_BYTES), StandardCharsets.ISO_8859_1));
     }
 
     /**
-     * The decompressed content of a source.
+     * The content of a source.
      *
      * @param truncation at the end of {@code bytes}, returns why they are only a part of the source, if they are
      */
-    public record Content(InputStream bytes, Supplier<Optional<String>> truncation) {}
+    public record Content(PeekStream bytes, Supplier<Optional<String>> truncation) {}
 
     RowFeed open() throws IOException {
-        Opened opened = openRaw();
-        if (isScenario(opened.bytes)) {
-            opened.bytes.close();
+        Content content = content();
+        if (isScenario(content.bytes)) {
+            content.bytes.close();
             throw error(
                     0,
                     "this is a scenario, not a history; 'sunder run' runs it, 'sunder run --dry-run' only checks it");
         }
-        return isEdn(opened.bytes)
-                ? new EdnFeed(where, new EdnRows(opened.bytes), opened.decompressed::truncation)
-                : new LineFeed(opened.bytes, opened.decompressed::truncation);
+        return isEdn(content.bytes)
+                ? new EdnFeed(where, new EdnRows(content.bytes), content.truncation)
+                : new LineFeed(content.bytes, content.truncation);
     }
 
-    private record Opened(Decompressed decompressed, PeekStream bytes) {}
-
-    private Opened openRaw() throws IOException {
+    /** Like {@link #content}, but lines keep their prefixes. */
+    Content decoded() {
         if (file.isPresent() && !Files.isReadable(file.get())) {
             throw error(0, Files.exists(file.get()) ? "is not readable" : describeMissing(file.get()));
         }
         if (file.isPresent() && Files.isDirectory(file.get())) {
             throw error(0, "is not a file");
         }
-        PeekStream raw = new PeekStream(file.isPresent() ? Files.newInputStream(file.get()) : stream.orElseThrow());
+        InputStream raw = InputStream.nullInputStream();
         try {
-            Decompressed decompressed = new Decompressed(raw);
-            PeekStream bytes = new PeekStream(decompressed);
-            if (Arrays.equals(bytes.peek(BYTE_ORDER_MARK.length), BYTE_ORDER_MARK)) {
-                bytes.skipNBytes(BYTE_ORDER_MARK.length);
-            }
-            return new Opened(decompressed, bytes);
+            raw = opener.get();
+            Decompressed decompressed = new Decompressed(new PeekStream(raw));
+            return new Content(new PeekStream(Utf8Text.of(new PeekStream(decompressed))), decompressed::truncation);
         } catch (IOException e) {
-            raw.close();
-            throw e;
+            IOUtils.closeQuietly(raw);
+            throw unreadable(0, e);
         }
     }
 
