@@ -40,6 +40,11 @@ final class ChaosWorkload extends ClientLog {
     }
 
     @Override
+    String clientName(String file, String client) {
+        return file + ":" + client;
+    }
+
+    @Override
     Reader reader(List<String> start) {
         return new Workload();
     }

@@ -31,6 +31,11 @@ abstract non-sealed class ClientLog extends ImportFormat {
         return false;
     }
 
+    /** Returns the name of a client in verdicts. Most logs have only one client, which is named after the file. */
+    String clientName(String file, String client) {
+        return file;
+    }
+
     /** Returns whether a last line that has no newline is certainly not cut. The tools end each line. */
     boolean isWhole(String line) {
         return false;

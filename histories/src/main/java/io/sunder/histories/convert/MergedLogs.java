@@ -5,8 +5,8 @@ import io.sunder.histories.convert.merge.DumpEvents;
 import io.sunder.histories.convert.merge.EventWriter;
 import io.sunder.histories.convert.merge.FallingEndOffsets;
 import io.sunder.histories.convert.merge.ImportIndex;
-import io.sunder.histories.convert.merge.ImportListener;
 import io.sunder.histories.convert.merge.ImportedEvents;
+import io.sunder.histories.convert.merge.PackedCalls;
 import io.sunder.histories.convert.merge.ReadBackEvents;
 import io.sunder.histories.convert.merge.RowWriter;
 import io.sunder.histories.convert.merge.UnloggedSends;
@@ -16,7 +16,6 @@ import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.read.HistorySource;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Merges the logs of one run into a history, in time order, or in the given order for logs without times. Most logs
- * record only completions, and invocations must precede them, so the logs are read several times. Missing information
+ * record only completions, and invocations must precede them, so there are several passes over the logs. Missing information
  * is filled in so that it cannot cause a false positive.
  */
 final class MergedLogs {
@@ -46,7 +45,7 @@ final class MergedLogs {
     /** September 2001. Some tools count from another origin, and so have smaller times. */
     private static final long EARLIEST_WALL_CLOCK_NANOS = 1_000_000_000_000_000_000L;
 
-    private final List<Log> logs;
+    private final List<ParsedLog> logs;
     private final RowWriter writer;
     private final ImportedEvents out;
 
@@ -55,64 +54,43 @@ final class MergedLogs {
      * there are several, they follow one another in this order, so that a later one is the later evidence throughout.
      * An output that only repeats earlier arguments follows them, because the log may have lost its newest records.
      */
-    private final Map<Log, Long> newestRecordNanos = new HashMap<>();
+    private final Map<ParsedLog, Long> newestRecordNanos = new HashMap<>();
 
     private ImportIndex index;
-    private boolean hasCutReadBack;
-    private long firstNanos = Long.MAX_VALUE;
+    private final long firstNanos;
 
     /** A log to merge, with its first non-blank lines. */
-    record Log(HistorySource source, ClientLog format, List<String> firstLines) {
-        Log {
-            firstLines = List.copyOf(firstLines);
-        }
-
-        OpenLog open() throws IOException {
-            return new OpenLog(source, format, firstLines);
-        }
-
-        /** Passes all entries to a listener. */
-        void report(ImportListener listener) throws IOException {
-            try (OpenLog open = open()) {
-                while (open.peek().isPresent()) {
-                    open.reportNext(listener);
-                }
-            }
-        }
-
-        boolean isReadBack() {
-            return format == ValueList.READ || format == ValueList.PARTIAL_READ;
-        }
-
-        /** Returns whether the log describes the run as it went on, and not the state after it. */
-        boolean isMerged() {
-            return !isReadBack() && !(format instanceof DumpedLog);
-        }
-    }
+    record Log(HistorySource source, ClientLog format, List<String> firstLines) {}
 
     /** The state of one log during the merge. */
-    private record Merged(int position, long earliestNanos, OpenLog log, EventWriter events) {
+    private record Merged(int position, long earliestNanos, PackedCalls.Cursor entry, EventWriter events) {
         long nanos() {
-            return Math.max(earliestNanos, log.nanos());
+            return Math.max(earliestNanos, entry.nanos());
         }
 
         /** Reads ahead to the next entry, which determines the log's time. Returns false at the end of the log. */
         boolean advance() {
-            Optional<Entry> next = log.peek();
-            next.map(Entry::reader).filter(reader -> !reader.isEmpty()).ifPresent(events::polling);
-            return next.isPresent();
+            if (!entry.next()) {
+                events.endPolls();
+                return false;
+            }
+            if (!entry.reader().isEmpty()) {
+                events.polling(entry.reader());
+            }
+            return true;
         }
     }
 
-    private MergedLogs(List<Log> logs, Predicate<String> compacted, RowWriter writer) {
+    private MergedLogs(List<ParsedLog> logs, Predicate<String> compacted, RowWriter writer) {
         this.index = new ImportIndex(compacted);
         this.logs = logs;
+        this.firstNanos = logs.stream().mapToLong(ParsedLog::firstNanos).min().orElseThrow();
         this.writer = writer;
         this.out = new ImportedEvents(writer);
     }
 
     /** Writes the history. {@code contractOverrides} takes precedence over contract fields derived from the logs. */
-    static ImportResult run(List<Log> logs, ObjectNode contractOverrides, RowWriter out) throws IOException {
+    static ImportResult run(List<Log> logs, ObjectNode contractOverrides, RowWriter out) {
         Contract contract = ContractJson.ofAllTopics(contractOverrides);
         Map<String, Boolean> compacted = new HashMap<>();
         COMPACTED_TOPICS.forEach(topic -> compacted.put(topic, true));
@@ -121,7 +99,10 @@ final class MergedLogs {
                 .properties()
                 .forEach(topic -> compacted.merge(
                         topic.getKey(), compacts(ContractJson.read(topic.getValue(), contract)), Boolean::logicalOr));
-        return new MergedLogs(logs, topic -> compacted.getOrDefault(topic, compacts(contract)), out)
+        List<ParsedLog> parsed = logs.stream()
+                .map(log -> ParsedLog.of(log.source(), log.format(), log.firstLines()))
+                .toList();
+        return new MergedLogs(parsed, topic -> compacted.getOrDefault(topic, compacts(contract)), out)
                 .run(contractOverrides);
     }
 
@@ -129,12 +110,12 @@ final class MergedLogs {
         return contract.cleanupPolicy() == Contract.CleanupPolicy.COMPACT;
     }
 
-    private ImportResult run(ObjectNode contractOverrides) throws IOException {
+    private ImportResult run(ObjectNode contractOverrides) {
         Optional<ImportIndex> next = Optional.of(index);
         while (next.isPresent()) {
             index = next.get();
             newestRecordNanos.clear();
-            for (Log log : logs) {
+            for (ParsedLog log : logs) {
                 scan(log);
             }
             next = nextIndex();
@@ -151,7 +132,7 @@ final class MergedLogs {
         }
         index.notes().write(out);
         if (out.count() == 0) {
-            Log first = logs.get(0);
+            ParsedLog first = logs.get(0);
             String origin = first.format().source();
             throw first.source().error(0, "contains no record that was sent or read; it should come from " + origin);
         }
@@ -171,8 +152,8 @@ final class MergedLogs {
                 .forEach(topic -> contract.withObjectProperty(ContractJson.TOPICS)
                         .withObjectProperty(topic)
                         .put("cleanup-policy", Contract.CleanupPolicy.COMPACT.json()));
-        ObjectNode header =
-                ImportedEvents.header(formats, logs.stream().map(Log::source).toList(), contract);
+        ObjectNode header = ImportedEvents.header(
+                formats, logs.stream().map(ParsedLog::source).toList(), contract);
         if (firstNanos != Long.MAX_VALUE && firstNanos > EARLIEST_WALL_CLOCK_NANOS) {
             header.withObject("imported")
                     .put("started", Instant.EPOCH.plusNanos(firstNanos).toString());
@@ -192,37 +173,45 @@ final class MergedLogs {
         }
     }
 
-    private void scan(Log log) throws IOException {
+    private void scan(ParsedLog log) {
         index.startLog(log.source().name(), log.format().logsPayloads(), log.format() instanceof DumpedLog);
-        try (OpenLog open = log.open()) {
-            while (open.peek().isPresent()) {
-                if (open.isTimed()) {
-                    firstNanos = Math.min(firstNanos, open.nanos());
-                }
-                open.reportNext(index);
-            }
-            if (log.format().hasRecordTimes() && !index.hasAssignments()) {
-                LongStream earlier = newestRecordNanos.values().stream().mapToLong(Long::longValue);
-                newestRecordNanos.put(
-                        log, index.onlyRepeats() ? earlier.reduce(open.nanos(), Math::max) : open.nanos());
-            }
-            if (open.skippedLines() > 0) {
-                index.note(log.source().name() + ": " + open.skippedLines()
-                        + " line(s) are not about records and were skipped");
-            }
-            open.missing().forEach(index::missing);
-            hasCutReadBack |= log.isReadBack() && !open.missing().isEmpty();
+        log.report(index);
+        if (log.format().hasRecordTimes() && !index.hasAssignments()) {
+            LongStream earlier = newestRecordNanos.values().stream().mapToLong(Long::longValue);
+            newestRecordNanos.put(
+                    log, index.onlyRepeats() ? earlier.reduce(log.lastNanos(), Math::max) : log.lastNanos());
         }
     }
 
+    private static boolean isReadBack(ParsedLog log) {
+        return log.format() == ValueList.READ || log.format() == ValueList.PARTIAL_READ;
+    }
+
+    /** Returns whether a log describes the run as it went on, and not the state after it. */
+    private static boolean isMerged(ParsedLog log) {
+        return !isReadBack(log) && !(log.format() instanceof DumpedLog);
+    }
+
+    /** Returns the name of a log's file, or its path if the name alone would be ambiguous or a mere number. */
+    private String fileName(ParsedLog log) {
+        String name = log.source().name();
+        boolean ambiguous = logs.stream()
+                .map(ParsedLog::source)
+                .anyMatch(other -> other.name().equals(name)
+                        && !other.where().equals(log.source().where()));
+        return (ambiguous || name.chars().noneMatch(Character::isLetter))
+                ? log.source().where()
+                : name;
+    }
+
     /** Writes the invocations that the logs lack. Returns the process of each log's first such send. */
-    private List<Long> invokeUnloggedSends() throws IOException {
+    private List<Long> invokeUnloggedSends() {
         UnloggedSends unlogged = new UnloggedSends(index, out);
         List<Long> firstSends = new ArrayList<>();
-        for (Log log : logs) {
+        for (ParsedLog log : logs) {
             firstSends.add(out.count()); // so far, every event has its own process
             if (!(log.format() instanceof DumpedLog)) {
-                unlogged.startLog(log.isReadBack());
+                unlogged.startLog(isReadBack(log), fileName(log));
                 log.report(unlogged);
             }
         }
@@ -230,66 +219,60 @@ final class MergedLogs {
         return firstSends;
     }
 
-    private void merge(List<Long> firstSends) throws IOException {
+    private void merge(List<Long> firstSends) {
         PriorityQueue<Merged> waiting =
                 new PriorityQueue<>(Comparator.comparingLong(Merged::nanos).thenComparingInt(Merged::position));
-        List<OpenLog> open = new ArrayList<>();
         ValueCounts listed = new ValueCounts();
-        try {
-            for (int i = 0; i < logs.size(); i++) {
-                Log log = logs.get(i);
-                if (!log.isMerged()) {
-                    continue;
-                }
-                OpenLog opened = log.open();
-                open.add(opened);
-                String group = index.hasOwnGroup(i) ? log.source().name() : GROUP;
-                EventWriter events = new EventWriter(index, out, group, listed, firstSends.get(i));
-                long earliestNanos = newestRecordNanos.size() > 1
-                        ? newestRecordNanos.getOrDefault(log, Entry.UNTIMED)
-                        : Entry.UNTIMED;
-                Merged merged = new Merged(i, earliestNanos, opened, events);
-                if (merged.advance()) {
-                    waiting.add(merged);
-                }
+        for (int i = 0; i < logs.size(); i++) {
+            ParsedLog log = logs.get(i);
+            if (!isMerged(log)) {
+                continue;
             }
-            while (!waiting.isEmpty()) {
-                Merged next = waiting.remove();
-                if (next.log.isTimed()) {
-                    out.advanceTo(next.log.nanos() - firstNanos);
-                }
-                next.log.reportNext(next.events);
-                if (next.advance()) {
-                    waiting.add(next);
-                } else {
-                    next.events.end();
-                }
+            String group = index.hasOwnGroup(i) ? log.source().name() : GROUP;
+            String file = fileName(log);
+            EventWriter events = new EventWriter(
+                    index, out, group, client -> log.format().clientName(file, client), listed, firstSends.get(i));
+            long earliestNanos =
+                    newestRecordNanos.size() > 1 ? newestRecordNanos.getOrDefault(log, Entry.UNTIMED) : Entry.UNTIMED;
+            Merged merged = new Merged(i, earliestNanos, log.entries(), events);
+            if (merged.advance()) {
+                waiting.add(merged);
             }
-        } finally {
-            for (OpenLog log : open) {
-                log.close();
+        }
+        while (!waiting.isEmpty()) {
+            Merged next = waiting.remove();
+            long nanos = next.entry.nanos();
+            if (nanos != Entry.UNTIMED && nanos != Entry.LAST) {
+                out.advanceTo(nanos - firstNanos);
+            }
+            logs.get(next.position).report(next.entry, next.events);
+            if (next.advance()) {
+                waiting.add(next);
             }
         }
     }
 
-    private void endOffsets() throws IOException {
+    private void endOffsets() {
         if (logs.stream().anyMatch(log -> log.format() instanceof KcatJson)) {
             FallingEndOffsets endOffsets = new FallingEndOffsets(index, out);
-            for (Log log : logs.stream().filter(Log::isMerged).toList()) {
+            for (ParsedLog log : logs.stream().filter(MergedLogs::isMerged).toList()) {
                 log.report(endOffsets);
             }
         }
     }
 
     /** The lists together are a complete read, unless all of them are declared partial, or one is cut. */
-    private void readBack() throws IOException {
-        List<Log> lists = logs.stream().filter(Log::isReadBack).toList();
+    private void readBack() {
+        List<ParsedLog> lists = logs.stream().filter(MergedLogs::isReadBack).toList();
         if (lists.isEmpty()) {
             return;
         }
         ReadBackEvents events = new ReadBackEvents(
-                index, out, !hasCutReadBack && lists.stream().anyMatch(list -> list.format() == ValueList.READ));
-        for (Log list : lists) {
+                index,
+                out,
+                lists.stream().allMatch(ParsedLog::isWhole)
+                        && lists.stream().anyMatch(list -> list.format() == ValueList.READ));
+        for (ParsedLog list : lists) {
             events.startList();
             list.report(events);
         }

@@ -40,6 +40,11 @@ final class OpenChaos extends ClientLog {
     }
 
     @Override
+    String clientName(String file, String client) {
+        return file + ":" + client;
+    }
+
+    @Override
     Reader reader(List<String> firstLines) {
         return text -> {
             String[] columns = text.split("\t", -1);

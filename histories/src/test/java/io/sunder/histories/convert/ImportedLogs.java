@@ -19,7 +19,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 record ImportedLogs(JsonNode header, List<String> events, List<String> notes, String text) {
     private static final JsonMapper JSON = new JsonMapper();
-    private static final List<String> SHOWN = List.of("index", "time", "process", "type", "f", "value");
+    private static final List<String> SHOWN = List.of("index", "time", "process", "type", "f", "value", "client-id");
 
     /** Imports files, given as alternating names and contents, in order. */
     static ImportedLogs of(Path folder, String... namesAndTexts) throws IOException {

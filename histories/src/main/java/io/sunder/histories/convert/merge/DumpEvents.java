@@ -14,6 +14,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * Writes the dumps of a partition as ordinary evidence. Each replica becomes a {@code replica-read}. If there are
@@ -64,7 +65,7 @@ public final class DumpEvents {
         ObjectNode read = NODES.objectNode().put("replica", replica);
         ObjectNode found = read.putObject(dumps.name());
         found.put("start", log.startOffset()).put("hw", log.endOffset()).put("end", log.endOffset());
-        found.set("records", ImportedEvents.records(named(log.records())));
+        found.putRawValue("records", new RawValue(ImportedEvents.records(named(log.records()))));
         ArrayNode epochs = found.putArray("epochs");
         log.epochs().forEach(epoch -> epochs.addArray().add(epoch.epoch()).add(epoch.startOffset()));
         for (TransactionEntry entry : showsTransactions() ? log.transactions() : List.<TransactionEntry>of()) {
@@ -84,7 +85,7 @@ public final class DumpEvents {
                         .addArray()
                         .add(from)
                         .add(to));
-        long process = out.newProcess();
+        long process = out.newProcess(dumps.file(replica));
         out.event(process, EventType.INVOKE, "replica-read", request);
         out.event(process, EventType.OK, "replica-read", read);
         index.note("replica " + replica + " of " + dumps.name() + " is " + dumps.file(replica) + ", from offset "
@@ -99,17 +100,11 @@ public final class DumpEvents {
 
     private void consumers() {
         List<DumpedPartition.Run> runs = dumps.committedRuns();
-        long firstProcess = out.newProcess();
-        long process = firstProcess;
+        String name = "the dump of " + dumps.name();
         if (runs.isEmpty()) {
-            poll(process, List.of());
+            poll(out.newProcess(name), List.of());
         }
-        for (int i = 0; i < runs.size(); i++) {
-            process = i == 0 ? process : out.newProcess();
-            consume(process, runs.get(i));
-        }
-        index.note((process == firstProcess ? "process " + process : "processes " + firstProcess + " to " + process)
-                + ": the committed records in the dumps of " + dumps.name());
+        runs.forEach(run -> consume(out.newProcess(name), run));
     }
 
     private void consume(long process, DumpedPartition.Run run) {

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the entries of one log as events of the history. */
@@ -29,25 +29,34 @@ public final class EventWriter implements ImportListener {
     private final ImportIndex index;
     private final ImportedEvents out;
     private final String group;
+    private final UnaryOperator<String> clientNames;
     private final ValueCounts listed;
     private final ListedReads listedReads;
     private final Map<String, ConsumerEvents> readers = new TreeMap<>();
     private final Map<String, Open> open = new HashMap<>();
-    private final Deque<Long> idle = new ArrayDeque<>();
+    private final Map<Integer, Deque<Long>> idle = new HashMap<>();
     private final ValueSets started = new ValueSets();
     private long nextSend;
 
     /** A send that has been invoked but not completed. */
-    private record Open(long process, String partition, String value) {}
+    private record Open(int producer, long process, String partition, String value) {}
 
     /**
      * Creates the writer for one log.
      *
      * @param group the consumer group of the log's consumers
+     * @param clientNames returns the name in the history for a client of the log
      * @param listed counts the acknowledged values of all plain lists
      * @param firstSend the process of the log's first send whose start is not logged
      */
-    public EventWriter(ImportIndex index, ImportedEvents out, String group, ValueCounts listed, long firstSend) {
+    public EventWriter(
+            ImportIndex index,
+            ImportedEvents out,
+            String group,
+            UnaryOperator<String> clientNames,
+            ValueCounts listed,
+            long firstSend) {
+        this.clientNames = clientNames;
         this.index = index;
         this.out = out;
         this.group = group;
@@ -62,6 +71,15 @@ public final class EventWriter implements ImportListener {
     }
 
     @Override
+    public void unacknowledged(String partition, String value, String outcome) {
+        ListedReads.Match record = index.attempt(partition, value);
+        Long process = index.openAttempts().remove(record);
+        if (process != null) {
+            out.event(process, EventType.INFO, "send", ImportedEvents.send(record.partition(), value), error(outcome));
+        }
+    }
+
+    @Override
     public void listedAsAcknowledged(String value) {
         if (index.partitionsOfSends(value).isEmpty()) {
             acknowledged(index.partitionOf(value), NO_OFFSET, ValueCounts.name(value, listed.add(value)), "");
@@ -71,13 +89,13 @@ public final class EventWriter implements ImportListener {
     @Override
     public void listedAsRead(String consumer, String value) {
         listedReads
-                .next(value)
+                .next(consumer, value)
                 .ifPresent(match -> reader(consumer).read(match.partition(), new Polled(NO_OFFSET, match.value())));
     }
 
     @Override
     public void failed(String topic, String value, String recordKey, String error) {
-        ArrayNode send = ImportedEvents.send(index.partitionOfFailed(topic, value), value);
+        String send = ImportedEvents.send(index.partitionOfFailed(topic, value), value);
         out.event(nextSend++, EventType.INFO, "send", send, error(error));
     }
 
@@ -90,9 +108,10 @@ public final class EventWriter implements ImportListener {
                     "values that were sent again", "their reads would be ambiguous, so these sends were omitted"));
             return;
         }
-        long process = idle.isEmpty() ? out.newProcess() : idle.pop();
-        open.put(send, new Open(process, resolved, value));
-        ArrayNode operations = ImportedEvents.send(resolved, value);
+        Deque<Long> free = idle(producer);
+        long process = free.isEmpty() ? out.newProcess(clientNames.apply(Integer.toString(producer))) : free.pop();
+        open.put(send, new Open(producer, process, resolved, value));
+        String operations = ImportedEvents.send(resolved, value);
         out.event(process, EventType.INVOKE, "send", operations, Map.of("producer", NODES.numberNode(producer)));
     }
 
@@ -111,13 +130,17 @@ public final class EventWriter implements ImportListener {
                     error(ABORTED));
             return;
         }
-        ArrayNode operations = outcome == EventType.OK
+        String operations = outcome == EventType.OK
                 ? ImportedEvents.sent(ended.partition, offset, ended.value)
                 : ImportedEvents.send(ended.partition, ended.value);
         out.event(ended.process, outcome, "send", operations, error(error));
         if (outcome != EventType.INFO) {
-            idle.push(ended.process);
+            idle(ended.producer).push(ended.process);
         }
+    }
+
+    private Deque<Long> idle(int producer) {
+        return idle.computeIfAbsent(producer, number -> new ArrayDeque<>());
     }
 
     private static Map<String, JsonNode> error(String error) {
@@ -125,7 +148,7 @@ public final class EventWriter implements ImportListener {
     }
 
     private ConsumerEvents reader(String consumer) {
-        return readers.computeIfAbsent(consumer, c -> new ConsumerEvents());
+        return readers.computeIfAbsent(consumer, name -> new ConsumerEvents(clientNames.apply(name)));
     }
 
     /** Invokes a poll for a consumer, unless one is open. */
@@ -133,8 +156,8 @@ public final class EventWriter implements ImportListener {
         reader(consumer).poll();
     }
 
-    /** Ends the log. A poll that has records is completed; all other open operations remain open. */
-    public void end() {
+    /** Completes the polls that have records. All other open operations remain open. */
+    public void endPolls() {
         readers.values().forEach(ConsumerEvents::end);
     }
 
@@ -212,8 +235,14 @@ public final class EventWriter implements ImportListener {
     private final class ConsumerEvents {
         private final Map<String, List<Polled>> records = new LinkedHashMap<>();
         private final Set<String> topics = new TreeSet<>();
-        private long process = out.newProcess();
+        private final String name;
+        private long process;
         private boolean polling;
+
+        ConsumerEvents(String name) {
+            this.name = name;
+            this.process = out.newProcess(name);
+        }
 
         void poll() {
             if (!polling) {
@@ -275,7 +304,7 @@ public final class EventWriter implements ImportListener {
                 invokeAndComplete("commit", offsets, fields);
                 return;
             }
-            long other = out.newProcess();
+            long other = out.newProcess(name);
             out.event(other, EventType.INVOKE, "commit", offsets, fields);
             out.event(other, EventType.INFO, "commit", offsets, error);
         }
@@ -300,7 +329,7 @@ public final class EventWriter implements ImportListener {
                     ImportedEvents.polled(Map.of(partition, List.of(record))),
                     Map.of("consumed", consumed));
             if (outcome == EventType.INFO) {
-                process = out.newProcess();
+                process = out.newProcess(name);
             }
         }
     }

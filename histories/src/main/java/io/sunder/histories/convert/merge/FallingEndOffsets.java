@@ -47,7 +47,7 @@ public final class FallingEndOffsets implements ImportListener {
 
     /** Each request has its own process, because another client may have made it. */
     private void write(String partition, long endOffset) {
-        long process = out.newProcess();
+        long process = out.newProcess("kcat");
         out.event(process, EventType.INVOKE, "end-offsets", ImportedEvents.strings(List.of(partition)));
         out.event(process, EventType.OK, "end-offsets", NODES.objectNode().put(partition, endOffset));
     }

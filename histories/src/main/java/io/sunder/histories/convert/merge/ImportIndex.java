@@ -10,10 +10,12 @@ import io.sunder.histories.history.event.MissingEvidence;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -41,10 +43,15 @@ public final class ImportIndex implements ImportListener {
     private final DumpedReplicas segments = new DumpedReplicas();
     private final Map<String, DumpedPartition> dumps = new TreeMap<>();
     private final List<Reads> logs = new ArrayList<>();
-    private final Set<String> partitions = new TreeSet<>();
-    private final Set<String> ofClients = new TreeSet<>();
+    private final SortedSet<String> partitions = new TreeSet<>();
+    private final Set<String> ofClients = new HashSet<>();
+    private final Set<String> registered = new HashSet<>();
+    private final Map<String, String> resolvedNames = new HashMap<>();
+    /** The processes of the unacknowledged sends that have been invoked, but not completed. */
+    private final Map<ListedReads.Match, Long> openAttempts = new HashMap<>();
+
     private final Map<String, Long> consumedEndOffsets = new HashMap<>();
-    private final Set<String> topics = new TreeSet<>();
+    private final SortedSet<String> topics = new TreeSet<>();
     private final ObjectNode contractFields = JsonNodeFactory.instance.objectNode();
     private final ImportNotes notes = new ImportNotes();
     private String logName = "";
@@ -53,6 +60,7 @@ public final class ImportIndex implements ImportListener {
 
     private boolean omitsTopic;
     private boolean omitsValues;
+    private boolean repeatsAttempts;
     private boolean hasClientRecords;
     /** Whether all logs identify records by their payloads, as dumps do. */
     private boolean logsPayloads = true;
@@ -98,6 +106,10 @@ public final class ImportIndex implements ImportListener {
         if (listedTwice.isPresent() && !observed.isEmpty()) {
             throw new MalformedEventException("value " + listedTwice.get() + " is listed as acknowledged twice; values"
                     + " must be unique to be matched with records that have offsets");
+        }
+        if (repeatsAttempts || sends.unacknowledged().stream().anyMatch(value -> isAcknowledged("", value))) {
+            contractField("idempotence", "false");
+            note("a value has several attempts, so duplicates are allowed; --contract idempotence=true forbids them");
         }
         boolean otherName = omitsTopic && !topics.isEmpty() && !topics.contains(topic);
         return otherName || (omitsValues && !keepsOffsets)
@@ -158,6 +170,7 @@ public final class ImportIndex implements ImportListener {
         if (offset == NO_OFFSET
                 || !observed.isRepeated(partition, value)
                 || listed
+                || sends.unacknowledged().contains(value)
                 || isForeign(partition, value)
                 || hasLoggedSend(partition, value)) {
             return value;
@@ -216,26 +229,48 @@ public final class ImportIndex implements ImportListener {
 
     /** Replaces the placeholder topic in a partition name with the actual topic. */
     String resolveTopic(String partition) {
-        return partition.startsWith(UNNAMED_TOPIC) ? topic + partition.substring(UNNAMED_TOPIC.length()) : partition;
+        return partition.startsWith(UNNAMED_TOPIC)
+                ? resolvedNames.computeIfAbsent(partition, name -> topic + name.substring(UNNAMED_TOPIC.length()))
+                : partition;
     }
 
     /** Returns the partitions for which a log names any record, or else the one that is assumed. */
     public List<String> partitions() {
+        return partitions.isEmpty() ? List.of(firstPartition()) : List.copyOf(partitions);
+    }
+
+    private String firstPartition() {
         return partitions.isEmpty()
-                ? List.of((topics.isEmpty() ? topic : topics.iterator().next()) + "-0")
-                : List.copyOf(partitions);
+                ? (topics.isEmpty() ? resolveTopic(UNNAMED_TOPIC + "-0") : topics.first() + "-0")
+                : partitions.first();
     }
 
     /** Returns the partition for a value of a plain list: the one in which it was observed, or else the first. */
     String partitionOf(String value) {
-        return observed.partitionsWith(value)
-                .findFirst()
-                .orElseGet(() -> partitions().get(0));
+        List<String> observedIn = observed.partitionsWith(value);
+        return observedIn.isEmpty() ? firstPartition() : observedIn.get(0);
+    }
+
+    /** Returns the record of an unacknowledged attempt, whose partition may be empty. */
+    ListedReads.Match attempt(String partition, String value) {
+        return new ListedReads.Match(partition.isEmpty() ? partitionOf(value) : resolveTopic(partition), value);
+    }
+
+    /** Returns whether another attempt for a value was acknowledged. The partition may be empty. */
+    boolean isAcknowledged(String partition, String value) {
+        return sends.timesListed(value) > 0
+                || (partition.isEmpty()
+                        ? !partitionsOfSends(value).isEmpty()
+                        : hasLoggedSend(resolveTopic(partition), value));
+    }
+
+    Map<ListedReads.Match, Long> openAttempts() {
+        return openAttempts;
     }
 
     /** Returns the partition of a failed send: the one from which it was read, or else the topic's first partition. */
     String partitionOfFailed(String inTopic, String value) {
-        return Stream.concat(observed.partitionsWith(value), partitions.stream())
+        return Stream.concat(observed.partitionsWith(value).stream(), partitions.stream())
                 .filter(partition -> PartitionName.topicOf(partition).equals(inTopic))
                 .findFirst()
                 .orElse(inTopic + "-0");
@@ -243,17 +278,26 @@ public final class ImportIndex implements ImportListener {
 
     /** Returns whether a producer's log, and not only a plain list, has a send of the value to the partition. */
     boolean hasLoggedSend(String partition, String value) {
-        String inTopic = PartitionName.topicOf(partition);
-        return sends.contains(partition, value)
-                || (sends.hasFailed(inTopic, value)
-                        && partitionOfFailed(inTopic, value).equals(partition));
+        if (sends.contains(partition, value)) {
+            return true;
+        }
+        return sends.hasFailures()
+                && sends.hasFailed(PartitionName.topicOf(partition), value)
+                && partitionOfFailed(PartitionName.topicOf(partition), value).equals(partition);
     }
 
     /** Returns the partitions for which {@link #hasLoggedSend} is true. */
     List<String> partitionsOfSends(String value) {
-        return partitions().stream()
-                .filter(partition -> hasLoggedSend(partition, value))
-                .toList();
+        if (!sends.hasTopics()) {
+            return List.of();
+        }
+        List<String> found = new ArrayList<>(1);
+        for (String partition : partitions.isEmpty() ? partitions() : partitions) {
+            if (hasLoggedSend(partition, value)) {
+                found.add(partition);
+            }
+        }
+        return found;
     }
 
     boolean isCompacted(String partition) {
@@ -325,6 +369,15 @@ public final class ImportIndex implements ImportListener {
     public void acknowledged(String partition, long offset, String value, String recordKey) {
         sends.acknowledged(clientPartition(partition), value);
         rememberOffset(resolveTopic(partition), offset, value);
+    }
+
+    @Override
+    public void unacknowledged(String partition, String value, String outcome) {
+        hasClientRecords = true;
+        if (!partition.isEmpty()) {
+            clientPartition(partition);
+        }
+        repeatsAttempts |= !sends.unacknowledged(value);
     }
 
     @Override
@@ -446,9 +499,12 @@ public final class ImportIndex implements ImportListener {
     /** Registers a partition for which a client logged a record, and returns its resolved name. */
     private String clientPartition(String partition) {
         hasClientRecords = true;
-        register(partition);
-        ofClients.add(resolveTopic(partition));
-        return resolveTopic(partition);
+        String resolved = resolveTopic(partition);
+        if (registered.add(partition)) {
+            register(partition);
+            ofClients.add(resolved);
+        }
+        return resolved;
     }
 
     private void register(String partition) {

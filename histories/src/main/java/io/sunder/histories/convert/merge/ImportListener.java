@@ -7,7 +7,8 @@ import java.util.Map;
 
 /**
  * Receives the contents of one client log, in line order. Client names need to be unique only within their log. An
- * unknown offset is {@link #NO_OFFSET}. Each pass over the logs overrides the methods that it needs.
+ * unknown offset is {@link #NO_OFFSET}. Each pass over the logs overrides the methods that it needs, and
+ * {@link PackedCalls} overrides all.
  */
 public interface ImportListener {
     long NO_OFFSET = -1;
@@ -16,6 +17,15 @@ public interface ImportListener {
 
     /** Sets a contract field that follows from the tool's known behaviour. */
     default void contractField(String field, String value) {}
+
+    /** Names the producer of the following sends whose start is not logged, in a log that has several. */
+    default void producer(String name) {}
+
+    /**
+     * Reports an attempt to send that was not acknowledged, and whose start is not logged. It is ignored if another
+     * attempt for the value was acknowledged. {@code partition} is empty if it is unknown.
+     */
+    default void unacknowledged(String partition, String value, String outcome) {}
 
     /** Reports an acknowledged send whose start is not logged. */
     default void acknowledged(String partition, long offset, String value, String recordKey) {}

@@ -10,10 +10,12 @@ import io.sunder.histories.history.SourceProfile;
 import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.NemesisEvent;
 import io.sunder.histories.history.read.HistorySource;
+import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.StringJoiner;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -23,7 +25,13 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ImportedEvents {
     public static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
+    private static final int SEND_CAPACITY = 64;
+
     private final RowWriter out;
+    /** The names of the processes that have not invoked anything yet. */
+    private final Long2ObjectOpenHashMap<String> unannounced = new Long2ObjectOpenHashMap<>();
+
+    private final StringBuilder line = new StringBuilder();
     private long index;
     private long time;
     private long processes;
@@ -48,13 +56,46 @@ public final class ImportedEvents {
         return processes++;
     }
 
+    /** Returns a new process of a client. Its first invocation has the name as its {@code client-id}. */
+    long newProcess(String client) {
+        unannounced.put(processes, client);
+        return processes++;
+    }
+
     public void event(long process, EventType type, String f, JsonNode value) {
         event(process, type, f, value, Map.of());
     }
 
     /** Writes an event with additional fields. */
     void event(long process, EventType type, String f, JsonNode value, Map<String, JsonNode> fields) {
-        event(NODES.numberNode(process), type, f, value, fields);
+        event(process, type, f, RowWriter.json(value), fields);
+    }
+
+    void event(long process, EventType type, String f, String json) {
+        event(process, type, f, json, Map.of());
+    }
+
+    /** Writes an event whose value is JSON text. Sends and polls are too many for a tree each. */
+    void event(long process, EventType type, String f, String json, Map<String, JsonNode> fields) {
+        start().append(process).append(",\"type\":\"").append(type.json()).append("\",\"f\":");
+        quote(line, f).append(",\"value\":").append(json);
+        fields.forEach((name, value) -> quote(line.append(','), name)
+                .append(':')
+                .append(value.isIntegralNumber() ? value.asString() : RowWriter.json(value)));
+        if (type == EventType.INVOKE && unannounced.containsKey(process)) {
+            quote(line.append(",\"client-id\":"), unannounced.remove(process));
+        }
+        out.write(line.append("}\n").toString());
+    }
+
+    /** Starts the line of the next event, up to the value of its process. */
+    private StringBuilder start() {
+        line.setLength(0);
+        return line.append("{\"index\":")
+                .append(index++)
+                .append(",\"time\":")
+                .append(time)
+                .append(",\"process\":");
     }
 
     /** Writes an existing event with the next index. */
@@ -70,19 +111,11 @@ public final class ImportedEvents {
 
     /** Writes an informational nemesis event, which neither proves that a fault took effect nor excuses an anomaly. */
     void fault(String f, JsonNode value) {
-        event(NODES.stringNode("nemesis"), EventType.INFO, f, value, Map.of());
-    }
-
-    private void event(JsonNode process, EventType type, String f, JsonNode value, Map<String, JsonNode> fields) {
-        ObjectNode event = NODES.objectNode();
-        event.put("index", index++);
-        event.put("time", time);
-        event.set("process", process);
-        event.put("type", type.json());
-        event.put("f", f);
-        event.set("value", value);
-        fields.forEach(event::set);
-        out.row(event);
+        quote(start().append("\"nemesis\",\"type\":\"info\",\"f\":"), f);
+        out.write(line.append(",\"value\":")
+                .append(RowWriter.json(value))
+                .append("}\n")
+                .toString());
     }
 
     /**
@@ -112,37 +145,36 @@ public final class ImportedEvents {
         return header;
     }
 
-    /** Returns the value of an event with a single send. */
-    static ArrayNode send(String partition, String value) {
-        ArrayNode operations = NODES.arrayNode();
-        operations.addArray().add("send").add(partition).add(value(value));
-        return operations;
+    /** Returns the JSON value of an event with a single send. */
+    static String send(String partition, String value) {
+        return value(startOfSend(partition), value).append("]]").toString();
     }
 
-    /** Returns the value of an event with a single acknowledged send. */
-    static ArrayNode sent(String partition, long offset, String value) {
-        ArrayNode operations = NODES.arrayNode();
-        operations.addArray().add("send").add(partition).add(record(offset, value));
-        return operations;
+    /** Returns the JSON value of an event with a single acknowledged send. */
+    static String sent(String partition, long offset, String value) {
+        return record(startOfSend(partition), offset, value).append("]]").toString();
     }
 
-    static ArrayNode poll() {
-        ArrayNode operations = NODES.arrayNode();
-        operations.addArray().add("poll");
-        return operations;
+    private static StringBuilder startOfSend(String partition) {
+        return quote(new StringBuilder(SEND_CAPACITY).append("[[\"send\","), partition)
+                .append(',');
     }
 
-    static ArrayNode polled(Map<String, List<Polled>> records) {
-        ArrayNode operations = NODES.arrayNode();
-        ObjectNode byPartition = operations.addArray().add("poll").addObject();
-        records.forEach((partition, polled) -> byPartition.set(partition, records(polled)));
-        return operations;
+    static String poll() {
+        return "[[\"poll\"]]";
     }
 
-    static ArrayNode records(Collection<Polled> polled) {
-        ArrayNode records = NODES.arrayNode();
-        polled.forEach(one -> records.add(record(one.offset, one.value)));
-        return records;
+    static String polled(Map<String, List<Polled>> records) {
+        StringJoiner json = new StringJoiner(",", "[[\"poll\",{", "}]]");
+        records.forEach((partition, polled) ->
+                json.add(quote(new StringBuilder(), partition).append(':').append(records(polled))));
+        return json.toString();
+    }
+
+    static String records(Collection<Polled> polled) {
+        StringBuilder json = new StringBuilder("[");
+        polled.forEach(one -> record(json.length() > 1 ? json.append(',') : json, one.offset, one.value));
+        return json.append(']').toString();
     }
 
     static ArrayNode strings(Collection<String> strings) {
@@ -151,12 +183,22 @@ public final class ImportedEvents {
         return array;
     }
 
-    private static ArrayNode record(long offset, String value) {
-        ArrayNode record = NODES.arrayNode();
-        return (offset == ImportListener.NO_OFFSET ? record.addNull() : record.add(offset)).add(value(value));
+    private static StringBuilder record(StringBuilder json, long offset, String value) {
+        json.append('[').append(offset == ImportListener.NO_OFFSET ? "null" : Long.toString(offset));
+        return value(json.append(','), value).append(']');
     }
 
-    private static JsonNode value(String value) {
-        return ValueSets.isNumber(value) ? NODES.numberNode(Long.parseLong(value)) : NODES.stringNode(value);
+    private static StringBuilder value(StringBuilder json, String value) {
+        return ValueSets.number(value) == ValueSets.NOT_A_NUMBER ? quote(json, value) : json.append(value);
+    }
+
+    private static StringBuilder quote(StringBuilder json, String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c < ' ' || c > '~' || c == '"' || c == '\\') {
+                return json.append(RowWriter.json(NODES.stringNode(text)));
+            }
+        }
+        return json.append('"').append(text).append('"');
     }
 }

@@ -1,7 +1,8 @@
 package io.sunder.histories.convert.merge;
 
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,7 +12,7 @@ import java.util.Optional;
 final class ListedReads {
     private final ImportIndex index;
     private final ValueCounts matched = new ValueCounts();
-    private ValueCounts inList = new ValueCounts();
+    private final Map<String, ValueCounts> inList = new HashMap<>();
 
     /** A record in the history, identified by its partition and its unique value. */
     record Match(String partition, String value) {}
@@ -21,32 +22,38 @@ final class ListedReads {
     }
 
     void startList() {
-        inList = new ValueCounts();
+        inList.clear();
     }
 
-    /** Returns the record that the next occurrence of a value stands for, or empty if an earlier list had it. */
-    Optional<Match> next(String value) {
-        List<Match> sends = sendsOf(value);
-        if (inList.add(value) <= matched.count(value) && matched.count(value) >= sends.size()) {
+    /**
+     * Returns the record that a consumer's next occurrence of a value stands for, or empty if an earlier list or
+     * another consumer had it.
+     */
+    Optional<Match> next(String consumer, String value) {
+        List<String> sentTo = index.partitionsOfSends(value);
+        int sends = sentTo.isEmpty() ? timesListed(value) : sentTo.size();
+        int before = matched.count(value);
+        if (inList.computeIfAbsent(consumer, name -> new ValueCounts()).add(value) <= before && before >= sends) {
             return Optional.empty();
         }
-        int occurrence = matched.add(value);
-        if (!sends.isEmpty()) {
-            return Optional.of(sends.get((occurrence - 1) % sends.size())); // any surplus is a duplicate
+        matched.add(value);
+        int send = sends == 0 ? before : before % sends; // any surplus is a duplicate
+        if (!sentTo.isEmpty()) {
+            return Optional.of(new Match(sentTo.get(send), value));
         }
-        if (occurrence > 1) {
+        if (sends == 0 && before > 0) {
             index.warnNotUnique(value);
         }
-        return Optional.of(new Match(index.partitionOf(value), ValueCounts.name(value, occurrence)));
+        return Optional.of(new Match(index.partitionOf(value), ValueCounts.name(value, send + 1)));
     }
 
-    private List<Match> sendsOf(String value) {
-        List<Match> sends = new ArrayList<>();
-        index.partitionsOfSends(value).forEach(partition -> sends.add(new Match(partition, value)));
-        int listed = sends.isEmpty() ? index.sends().timesListed(value) : 0;
-        for (int occurrence = 1; occurrence <= listed; occurrence++) {
-            sends.add(new Match(index.partitionOf(value), ValueCounts.name(value, occurrence)));
-        }
-        return sends;
+    private int timesListed(String value) {
+        int acknowledged = index.sends().timesListed(value);
+        return (acknowledged == 0 && index.sends().unacknowledged().contains(value)) ? 1 : acknowledged;
+    }
+
+    /** Like {@link #next(String, String)}, for a list of one consumer. */
+    Optional<Match> next(String value) {
+        return next("", value);
     }
 }

@@ -2,8 +2,8 @@ package io.sunder.histories.convert.merge;
 
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.PartitionName;
+import java.util.HashSet;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** The sends that the logs of an import record, by partition. Some logs omit the partition, or the outcome. */
 public final class LoggedSends {
@@ -11,20 +11,39 @@ public final class LoggedSends {
     private final ValueSets started = new ValueSets();
     private final ValueSets failedByTopic = new ValueSets();
     private final ValueCounts listed = new ValueCounts();
-    private final Set<String> partitions = new TreeSet<>();
+    private final Set<String> unacknowledged = new HashSet<>();
+    private final Set<String> partitions = new HashSet<>();
 
     void acknowledged(String partition, String value) {
         partitions.add(partition);
         if (!acknowledged.add(partition, value)) {
             throw new MalformedEventException("value " + value + " was sent to " + partition
-                    + " before, but values must be unique; give each verifiable producer its own --value-prefix");
+                    + " before, but values must be unique; give each verifiable producer its own --value-prefix, or join"
+                    + " fields of another log, as in --fields value=producer+sequence");
         }
-        requireOneSender(PartitionName.topicOf(partition), value);
+        if (hasFailures()) {
+            requireOneSender(PartitionName.topicOf(partition), value);
+        }
     }
 
     void failed(String topic, String value) {
         failedByTopic.add(topic, value);
         requireOneSender(topic, value);
+    }
+
+    /** Adds an attempt that was not acknowledged. Returns false if the value has had one before. */
+    boolean unacknowledged(String value) {
+        return unacknowledged.add(value);
+    }
+
+    /** Returns the values for which an attempt was not acknowledged. */
+    Set<String> unacknowledged() {
+        return unacknowledged;
+    }
+
+    /** Returns whether any send is logged with more than its value. */
+    boolean hasTopics() {
+        return !partitions.isEmpty() || hasFailures();
     }
 
     void started(String partition, String value) {
@@ -54,12 +73,16 @@ public final class LoggedSends {
 
     /** Returns whether a log records only completions, so that it lacks the sends that were in flight at its end. */
     boolean omitsSendsInFlight() {
-        return !acknowledged.isEmpty() || !failedByTopic.isEmpty() || !listed.isEmpty();
+        return !acknowledged.isEmpty() || !failedByTopic.isEmpty() || !listed.isEmpty() || !unacknowledged.isEmpty();
     }
 
     /** Returns whether a log names the partition for a send of the value. */
     boolean contains(String partition, String value) {
         return acknowledged.contains(partition, value) || started.contains(partition, value);
+    }
+
+    boolean hasFailures() {
+        return !failedByTopic.isEmpty();
     }
 
     boolean hasFailed(String topic, String value) {

@@ -2,16 +2,17 @@ package io.sunder.histories.convert.merge;
 
 import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
 import it.unimi.dsi.fastutil.objects.Object2LongOpenHashMap;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The records that consumers read and that dumps contain, indexed by partition and value. */
 final class ObservedRecords {
     private static final long ABSENT = Long.MIN_VALUE;
 
-    private final Map<String, FirstOffsets> byPartition = new TreeMap<>();
+    private final Map<String, FirstOffsets> byPartition = new HashMap<>();
     private final ValueSets repeated = new ValueSets();
     private final Map<String, Map<Long, String>> recordKeys = new HashMap<>();
 
@@ -26,14 +27,16 @@ final class ObservedRecords {
         }
 
         long get(String value) {
-            return ValueSets.isNumber(value) ? numbers.get(Long.parseLong(value)) : strings.getLong(value);
+            long number = ValueSets.number(value);
+            return number == ValueSets.NOT_A_NUMBER ? strings.getLong(value) : numbers.get(number);
         }
 
         void put(String value, long offset) {
-            if (ValueSets.isNumber(value)) {
-                numbers.put(Long.parseLong(value), offset);
-            } else {
+            long number = ValueSets.number(value);
+            if (number == ValueSets.NOT_A_NUMBER) {
                 strings.put(value, offset);
+            } else {
+                numbers.put(number, offset);
             }
         }
     }
@@ -59,10 +62,15 @@ final class ObservedRecords {
     }
 
     /** Returns the partitions in which a value was observed, in order of their names. */
-    Stream<String> partitionsWith(String value) {
-        return byPartition.entrySet().stream()
-                .filter(partition -> partition.getValue().get(value) != ABSENT)
-                .map(Map.Entry::getKey);
+    List<String> partitionsWith(String value) {
+        List<String> partitions = new ArrayList<>(1);
+        byPartition.forEach((partition, offsets) -> {
+            if (offsets.get(value) != ABSENT) {
+                partitions.add(partition);
+            }
+        });
+        Collections.sort(partitions);
+        return partitions;
     }
 
     /** Returns whether a value was observed at several offsets of a partition. */
@@ -77,7 +85,7 @@ final class ObservedRecords {
 
     /** Returns the key of the first record with a value, or an empty string if it is unknown. */
     String recordKey(String partition, String value) {
-        return byPartition.containsKey(partition)
+        return recordKeys.containsKey(partition) && byPartition.containsKey(partition)
                 ? recordKey(partition, byPartition.get(partition).get(value))
                 : "";
     }

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 
 /**
  * Writes the invocations of sends whose start is not logged. They come first in the history, each with its own process,
@@ -17,6 +16,8 @@ import tools.jackson.databind.node.ArrayNode;
  * them. The sends that no log mentions follow, as far as consumers and dumps show that they happened.
  */
 public final class UnloggedSends implements ImportListener {
+    private static final String UNKNOWN_PRODUCER = "an unknown producer";
+
     private final ImportIndex index;
     private final ImportedEvents out;
     private final ValueCounts listed = new ValueCounts();
@@ -26,7 +27,9 @@ public final class UnloggedSends implements ImportListener {
     private final Map<Match, String> recordKeys = new HashMap<>();
     private final Map<Match, Long> expectedOffsets = new LinkedHashMap<>();
     private final ListedReads readBack;
+    private final Map<Match, String> producersOfAttempts = new LinkedHashMap<>();
     private ListedReads listedReads;
+    private String producer = "";
 
     public UnloggedSends(ImportIndex index, ImportedEvents out) {
         this.index = index;
@@ -37,10 +40,24 @@ public final class UnloggedSends implements ImportListener {
 
     /**
      * Starts the next log. Lists of values that were read back are matched together, as {@link ReadBackEvents} does.
+     * Its sends are those of {@code producer}, unless it names others.
      */
-    public void startLog(boolean isReadBack) {
+    public void startLog(boolean isReadBack, String producer) {
+        this.producer = producer;
         listedReads = isReadBack ? readBack : new ListedReads(index);
         listedReads.startList();
+    }
+
+    @Override
+    public void producer(String name) {
+        producer = name;
+    }
+
+    @Override
+    public void unacknowledged(String partition, String value, String outcome) {
+        if (!index.isAcknowledged(partition, value)) {
+            producersOfAttempts.putIfAbsent(index.attempt(partition, value), producer);
+        }
     }
 
     @Override
@@ -96,7 +113,7 @@ public final class UnloggedSends implements ImportListener {
     @Override
     public void listedAsRead(String consumer, String value) {
         listedReads
-                .next(value)
+                .next(consumer, value)
                 .ifPresent(match -> observed(
                         match.partition(),
                         NO_OFFSET,
@@ -112,7 +129,7 @@ public final class UnloggedSends implements ImportListener {
     private void observed(String partition, long offset, String value, boolean mayBeUnlogged) {
         String recordKey = index.observed().recordKey(partition, offset);
         boolean needed = index.sends().isEmpty() ? !recordKey.isEmpty() : mayBeUnlogged;
-        if (needed && !index.hasLoggedSend(partition, value)) {
+        if (needed && !invoked.contains(partition, value) && !index.hasLoggedSend(partition, value)) {
             unmentioned.add(partition, value);
             if (!recordKey.isEmpty()) {
                 recordKeys.put(new Match(partition, value), recordKey);
@@ -122,6 +139,13 @@ public final class UnloggedSends implements ImportListener {
 
     /** Writes the sends that no producer's log mentions. Call this after all logs. */
     public void writeRemaining() {
+        producersOfAttempts.forEach((record, name) -> {
+            producer = name;
+            if (claim(record.partition(), record.value())) {
+                index.openAttempts().put(record, invoke(record.partition(), record.value(), ""));
+            }
+        });
+        producer = UNKNOWN_PRODUCER;
         for (DumpedPartition dumps : index.dumps()) {
             dumps.records().forEach(record -> {
                 String value = index.valueOf(dumps, record);
@@ -158,8 +182,8 @@ public final class UnloggedSends implements ImportListener {
 
     private void writeAborted(String partition, String value) {
         if (claim(partition, value)) {
-            long process = out.newProcess();
-            ArrayNode send = ImportedEvents.send(partition, value);
+            long process = out.newProcess(producer);
+            String send = ImportedEvents.send(partition, value);
             String recordKey = recordKeys.getOrDefault(new Match(partition, value), "");
             out.event(process, EventType.INVOKE, "txn", send, keyField(recordKey));
             out.event(process, EventType.FAIL, "txn", send, Map.of("error", NODES.stringNode(EventWriter.ABORTED)));
@@ -167,7 +191,7 @@ public final class UnloggedSends implements ImportListener {
     }
 
     private long invoke(String partition, String value, String recordKey) {
-        long process = out.newProcess();
+        long process = out.newProcess(producer);
         out.event(process, EventType.INVOKE, "send", ImportedEvents.send(partition, value), keyField(recordKey));
         return process;
     }
