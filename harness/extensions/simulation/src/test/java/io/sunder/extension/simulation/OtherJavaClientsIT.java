@@ -37,7 +37,7 @@ class OtherJavaClientsIT {
                 .verdict()
                 .orElseThrow();
 
-        assertThat(verdict.outcome()).as(verdict::toPrettyJson).isEqualTo(Outcome.VALID);
+        assertThat(verdict.outcome()).as(verdict::toPrettyJson).isEqualTo(Outcome.UNKNOWN);
         assertThat(verdict.toPrettyJson()).contains("no setting 'metadata.recovery.strategy'");
     }
 

@@ -41,7 +41,8 @@ class SimulatedStartIT {
     @Test
     void manyNodesOfAnOlderReleaseFormatTheirDisksAtOnce() throws InterruptedException {
         RunResult run = simulate(scenario("target: 'kafka:3.7.0', brokers: 6, seed: 21, "
-                + "properties: {remote.log.storage.system.enable: true}"));
+                + "properties: {remote.log.storage.system.enable: true}, "
+                + "unchecked-settings: [remote.log.storage.system.enable]"));
 
         assertThat(run.verdict().outcome()).as(run.verdict()::toJson).isEqualTo(Verdict.Outcome.VALID);
     }
