@@ -28,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param started the wall-clock time that corresponds to time 0, if known
  * @param provenance what the run tested; empty if Sunder did not record the history
  * @param application the guarantees of the application under test, if the run has one
+ * @param foreign whether the events are as Jepsen wrote them, so that a malformed one is missing evidence, not an error
  */
 public record HistoryHeader(
         String run,
@@ -39,7 +40,8 @@ public record HistoryHeader(
         Expectations expectations,
         Optional<Instant> started,
         Optional<Provenance> provenance,
-        Optional<ApplicationContract> application) {
+        Optional<ApplicationContract> application,
+        boolean foreign) {
 
     /** The value of the header's {@code format} field. */
     public static final String FORMAT = "sunder-history/1";
@@ -75,7 +77,18 @@ public record HistoryHeader(
             Expectations expectations,
             Optional<Instant> started,
             Optional<Provenance> provenance) {
-        this(run, seed, target, contract, requirements, topics, expectations, started, provenance, Optional.empty());
+        this(
+                run,
+                seed,
+                target,
+                contract,
+                requirements,
+                topics,
+                expectations,
+                started,
+                provenance,
+                Optional.empty(),
+                false);
     }
 
     /** Creates a header with the default requirements, and without a start time. */
@@ -102,7 +115,17 @@ public record HistoryHeader(
     public HistoryHeader startedAt(Instant start) {
         Optional<Instant> time = Optional.of(start);
         return new HistoryHeader(
-                run, seed, target, contract, requirements, topics, expectations, time, provenance, application);
+                run,
+                seed,
+                target,
+                contract,
+                requirements,
+                topics,
+                expectations,
+                time,
+                provenance,
+                application,
+                foreign);
     }
 
     /** Returns the name by which a protocol trace refers to this history: the run, and the time of its start. */
@@ -114,14 +137,14 @@ public record HistoryHeader(
     public HistoryHeader with(ApplicationContract contractOfApplication) {
         Optional<ApplicationContract> tested = Optional.of(contractOfApplication);
         return new HistoryHeader(
-                run, seed, target, contract, requirements, topics, expectations, started, provenance, tested);
+                run, seed, target, contract, requirements, topics, expectations, started, provenance, tested, foreign);
     }
 
     /** Returns a copy with further requirements. */
     public HistoryHeader requiring(Requirements more) {
         Requirements both = requirements.and(more);
         return new HistoryHeader(
-                run, seed, target, contract, both, topics, expectations, started, provenance, application);
+                run, seed, target, contract, both, topics, expectations, started, provenance, application, foreign);
     }
 
     /** Returns the contract to check against: the effective one, with the assumed fields replaced. */
@@ -231,7 +254,8 @@ public record HistoryHeader(
                 expectations(node),
                 StrictJson.field(node, "started", String.class).map(HistoryHeader::started),
                 ProvenanceJson.read(node),
-                StrictJson.field(node, "application", ObjectNode.class).map(ApplicationContract::ofJson));
+                StrictJson.field(node, "application", ObjectNode.class).map(ApplicationContract::ofJson),
+                sourceTool(node).equals(SourceProfile.JEPSEN));
     }
 
     private static Instant started(String text) {
@@ -298,9 +322,12 @@ public record HistoryHeader(
         return limit;
     }
 
+    private static String sourceTool(JsonNode node) {
+        return node.path("imported").path("from").asString("");
+    }
+
     private static Contract contract(JsonNode node) {
-        String tool = node.path("imported").path("from").asString("");
-        Contract defaults = ContractJson.read(SourceProfile.contractFields(tool), Contract.strictest());
+        Contract defaults = ContractJson.read(SourceProfile.contractFields(sourceTool(node)), Contract.strictest());
         return node.has("contract") ? ContractJson.read(node.get("contract"), defaults) : defaults;
     }
 

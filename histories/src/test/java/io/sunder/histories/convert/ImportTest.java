@@ -134,7 +134,9 @@ class ImportTest {
                 new Case("[{:index 0 :process 1 :type :invoke :f :poll}] {:a 1}", "unexpected content after the end"),
                 new Case("{:index 0, :x {5 1, \"5\" 2}}\n", "line 1: two keys of a map are both 5"),
                 new Case("{:index 0 :process 1 :type :fail :f :poll}\n", "line 1: process 1 completes poll"))) {
-            Path file = file("bad.edn", one.text);
+            // Without a header of Sunder, an odd event is only missing evidence.
+            String header = one.text.startsWith("[") ? "" : "{:format \"sunder-history/1\"} ";
+            Path file = file("bad.edn", header + one.text);
             HistoryException thrown = assertThrows(HistoryException.class, () -> HistoryCheck.check(file));
             assertTrue(thrown.getMessage().contains(one.message), thrown::getMessage);
             assertTrue(thrown.getMessage().startsWith(file.toString()), thrown::getMessage);

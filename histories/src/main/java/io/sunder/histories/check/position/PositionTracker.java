@@ -73,6 +73,7 @@ public final class PositionTracker implements HistoryVisitor {
         if (event.type() == EventType.INFO) {
             if (assigns || operation.polls()) {
                 consumers.of(event.process()).emptySince = EventIndex.NONE; // its read may not have ended
+                consumers.of(event.process()).unknownEvent = event.index();
             }
             crashed(event);
         }
@@ -218,7 +219,7 @@ public final class PositionTracker implements HistoryVisitor {
             return false; // the operation would list a rebalance between its own polls
         }
         return group.members > 1
-                || at.event < afterGapEvent
+                || at.event < Math.max(afterGapEvent, member.unknownEvent)
                 || group.changedAt > at.event
                 || poll.time() - at.nanos > MAX_POLL_INTERVAL_NANOS
                 || faults.clientsDisruptedSince(member.confirmedEvent);
@@ -240,7 +241,7 @@ public final class PositionTracker implements HistoryVisitor {
                     && !consumer.inShareGroup) {
                 long fromEvent = fresh ? at.seekEvent : member ? at.pollEvent : at.event;
                 Jump jump = new Jump(back ? at.last : passed, fromEvent, offset, i, withinPoll);
-                if (withinPoll || fromEvent >= afterGapEvent) {
+                if (withinPoll || fromEvent >= Math.max(afterGapEvent, consumer.unknownEvent)) {
                     receivers.forEach(steps -> steps.jumped(consumer, at, jump, poll));
                 }
             }

@@ -39,6 +39,9 @@ public final class TrackedConsumer {
 
     boolean hasReceived;
 
+    /** The end of its last operation with an unknown outcome, which may have moved its positions. */
+    long unknownEvent = EventIndex.NONE;
+
     TrackedConsumer(long process) {
         this.process = process;
     }

@@ -19,6 +19,9 @@ final class Completeness {
     private boolean awaitsEnd;
     private long missingEvents;
     private long firstMissingEvent;
+    private long unusableEvents;
+    private String firstUnusable = "";
+    private boolean afterUnusable;
 
     void header(HistoryHeader header) {
         hasHeader = true;
@@ -36,11 +39,22 @@ final class Completeness {
             firstMissingEvent = missingEvents == 0 ? previousEvent + 1 : firstMissingEvent;
             missingEvents += skipped;
         }
+        event.followsGap |= afterUnusable;
+        afterUnusable = false;
         if (event.process() == Event.NEMESIS) {
             boolean end = event.f().equals(NemesisEvent.END.f());
             awaitsEnd &= !end;
             lacksHeader |= !hasHeader && (end || event.f().equals(NemesisEvent.TraceCompleted.F));
         }
+    }
+
+    /** Notes that an event of another tool cannot be used. It counts as a gap. */
+    void unusable(Event event, long line, String reason) {
+        if (unusableEvents++ == 0) {
+            firstUnusable = "line " + line + ": " + reason;
+        }
+        event.followsGap = true;
+        afterUnusable = true;
     }
 
     /** Returns what is missing, given the evidence that the file is truncated. */
@@ -54,6 +68,11 @@ final class Completeness {
                 .or(() -> Optional.of("its header declares the event " + NemesisEvent.END.f() + ", which is absent")
                         .filter(why -> awaitsEnd && !slice))
                 .ifPresent(why -> missing.add(MissingEvidence.ofTruncation(why)));
+        if (unusableEvents > 0) {
+            missing.add(MissingEvidence.of(
+                    "a part of the history",
+                    unusableEvents + " event(s) cannot be used, starting with " + firstUnusable));
+        }
         if (missingEvents > 0) {
             missing.add(MissingEvidence.of(
                     "a part of the history",

@@ -108,6 +108,34 @@ public final class Event {
     private int[] leaderEpochNumbers = {};
     private long[] leaderEpochOffsets = {};
 
+    /** Returns whether this stands for an event of another tool that could not be used. Its error says why. */
+    public boolean isSkipped() {
+        return kind == OperationKind.OTHER && f.isEmpty() && error != null;
+    }
+
+    /** Discards all but the index, the time and the process. */
+    void skip(String reason) {
+        replace(OperationKind.OTHER, "", reason);
+    }
+
+    /** Becomes the completion of an operation whose outcome is unknown. */
+    void leaveUnknown(OpenOperation operation, String reason) {
+        replace(operation.kind, operation.f, reason);
+    }
+
+    private void replace(OperationKind newKind, String newF, String reason) {
+        long keptIndex = index;
+        long keptTime = time;
+        clear();
+        index = keptIndex;
+        time = keptTime;
+        type = EventType.INFO;
+        kind = newKind;
+        f = newF;
+        error = reason;
+        hasPollResults = false;
+    }
+
     void clear() {
         index = -1;
         time = -1;

@@ -2,6 +2,7 @@ package io.sunder.histories.history.read;
 
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.StrictJson;
@@ -56,6 +57,7 @@ public final class EventParser {
     private boolean hasValue;
     private boolean listsPartitions;
     private long lastTime;
+    private boolean foreign;
 
     /** The error for a field of the wrong type, if the event turns out to be a known operation of a client. */
     private @Nullable String wrongType;
@@ -76,6 +78,11 @@ public final class EventParser {
         return parser;
     }
 
+    /** Sets the header of the history, which decides what becomes of a malformed event. */
+    public void header(HistoryHeader header) {
+        foreign = header.foreign();
+    }
+
     /**
      * Parses a JSON or EDN row directly from its bytes, if it has the layout that recorders use for most events.
      *
@@ -88,7 +95,7 @@ public final class EventParser {
         target.clear();
         boolean edn = buffer[from] == '{' && buffer[from + 1] == ':';
         int end = (edn ? plainEdn : plainJson).read(buffer, from, target);
-        if (end >= 0 && target.type == EventType.OK && !target.hasPollResults) {
+        if (end >= 0 && target.type == EventType.OK && !target.hasPollResults && target.kind != OperationKind.POLL) {
             return -1; // parse reports the error
         } else if (end >= 0) {
             lastTime = target.time;
@@ -101,10 +108,28 @@ public final class EventParser {
      *
      * @param parser positioned at the row's START_OBJECT; on return, at its END_OBJECT
      * @param target overwritten with the event
-     * @throws MalformedEventException if the row is not a valid event
+     * @throws MalformedEventException if the row is not a valid event; in a {@linkplain HistoryHeader#foreign foreign}
+     *     history, the event is {@linkplain Event#isSkipped skipped} instead
      */
     public void parse(JsonParser parser, Event target) {
         event = target;
+        int depth = parser.streamReadContext().getNestingDepth();
+        try {
+            fields(parser);
+        } catch (MalformedEventException e) {
+            if (!foreign) {
+                throw e;
+            }
+            while (parser.streamReadContext().getNestingDepth() >= depth && parser.nextToken() != null) {
+                // the rest of the row
+            }
+            event.process = hasProcess ? event.process : Event.NEMESIS;
+            event.time = Math.max(event.time, lastTime);
+            event.skip(e.getMessage());
+        }
+    }
+
+    private void fields(JsonParser parser) {
         event.clear();
         hasProcess = false;
         hasType = false;
@@ -127,20 +152,26 @@ public final class EventParser {
                 namedField("value", tokens, null);
             }
         }
+        event.hasPollResults &= hasValue || event.kind != OperationKind.POLL;
         if (wrongType != null && event.process >= 0 && event.kind != OperationKind.OTHER) {
             throw new MalformedEventException(wrongType);
         } else if (listsPartitions && event.type == EventType.OK && RETURN_OFFSETS.contains(event.kind)) {
             throw new MalformedEventException(
                     "the value of a completed " + event.f + " must be a map from partition to offset, found a list");
         } else if (event.process >= 0 && event.type == EventType.OK && !hasResult()) {
-            throw new MalformedEventException("an ok " + event.f + " must have its result in the field value");
+            throw withoutResult(event);
         }
+    }
+
+    static MalformedEventException withoutResult(Event event) {
+        return new MalformedEventException("an ok " + event.f + " must have its result in the field value");
     }
 
     /** Returns whether the event has the result that an operation of its kind returns. It may be empty. */
     private boolean hasResult() {
         return switch (event.kind) {
-            case POLL, TXN -> hasValue && event.hasPollResults;
+            case POLL -> true; // left to OpenOperations, because its outcome may be unknown
+            case TXN -> hasValue && event.hasPollResults;
             case SEND, END_OFFSETS, COMMITTED_OFFSETS, OPEN_TRANSACTIONS, REPLICA_READ -> hasValue;
             default -> true;
         };
@@ -413,6 +444,16 @@ public final class EventParser {
     }
 
     private void f(JsonParser parser) {
+        if (foreign
+                && hasProcess
+                && event.process == Event.NEMESIS
+                && parser.currentToken() != JsonToken.VALUE_STRING) {
+            // A composed nemesis has names such as [:start :partition].
+            hasF = true;
+            event.kind = OperationKind.OTHER;
+            event.f = BoundedTree.read(parser).toString();
+            return;
+        }
         Tokens.requireString(parser, "f");
         hasF = true;
         for (OperationKind candidate : KINDS) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Streams a history of any size to a visitor in constant memory. An incomplete last line without a newline, as left by
- * a killed recorder, is missing evidence. Any other invalid or inconsistent event causes a {@code HistoryException}.
- * Blank lines are skipped. A background thread parses ahead; the visitor is called on the caller's thread.
+ * a killed recorder, is missing evidence. So is an invalid or inconsistent event of Jepsen; any other causes a
+ * {@code HistoryException}. Blank lines are skipped. A background thread parses ahead; the visitor is called on the caller's thread.
  */
 public final class HistoryReader {
     private static final int BATCHES_AHEAD = 3;
@@ -83,7 +83,7 @@ public final class HistoryReader {
             batch.header().ifPresent(visitor::header);
             for (int i = 0; i < batch.size(); i++) {
                 try {
-                    visit(batch.event(i), operations.accept(batch.event(i)), visitor);
+                    visit(batch.event(i), operations.accept(batch.event(i), batch.line(i)), visitor);
                     events++;
                 } catch (MalformedEventException e) {
                     throw source.error(batch.line(i), e.getMessage());
@@ -104,7 +104,9 @@ public final class HistoryReader {
     }
 
     static void visit(Event event, @Nullable OpenOperation operation, HistoryVisitor visitor) {
-        if (operation != null) {
+        if (event.isSkipped()) {
+            return;
+        } else if (operation != null) {
             if (event.type() == EventType.INVOKE) {
                 visitor.invoked(event, operation);
             } else {
@@ -143,8 +145,11 @@ public final class HistoryReader {
         private final LongOpenHashSet retiredProcesses = new LongOpenHashSet();
         private final Completeness completeness = new Completeness();
         private long lastIndex = -1;
+        private boolean foreign;
 
-        void header(HistoryHeader header) {
+        /** Sets the header of the history, which decides what becomes of an inconsistent event. */
+        public void header(HistoryHeader header) {
+            foreign = header.foreign();
             completeness.header(header);
         }
 
@@ -161,12 +166,46 @@ public final class HistoryReader {
          * @throws MalformedEventException if the event is inconsistent with earlier events
          */
         public @Nullable OpenOperation accept(Event event) {
-            if (event.index() <= lastIndex) {
+            return accept(event, 0);
+        }
+
+        /** In a foreign history, an event that cannot be used ends the operation of its process, or is skipped. */
+        @Nullable
+        OpenOperation accept(Event event, long line) {
+            if (event.isSkipped() && event.index() <= lastIndex) {
+                completeness.unusable(event, line, String.valueOf(event.error));
+                return null;
+            } else if (event.index() <= lastIndex) {
                 throw new MalformedEventException(
                         "index " + event.index() + " does not increase: the previous event has index " + lastIndex);
             }
             completeness.event(event, lastIndex);
             lastIndex = event.index();
+            try {
+                return match(event);
+            } catch (MalformedEventException e) {
+                if (!foreign) {
+                    throw e;
+                }
+                completeness.unusable(event, line, e.getMessage());
+                event.skip(e.getMessage());
+                OpenOperation operation = byProcess.get(event.process());
+                return operation != null && operation.open ? endUnknown(event, operation, "unusable event") : null;
+            }
+        }
+
+        /** The process may continue, because it has not seen an unknown outcome itself. */
+        private static OpenOperation endUnknown(Event event, OpenOperation operation, String reason) {
+            event.leaveUnknown(operation, reason);
+            operation.open = false;
+            operation.mergeInto(event);
+            return operation;
+        }
+
+        private @Nullable OpenOperation match(Event event) {
+            if (event.isSkipped()) {
+                throw new MalformedEventException(String.valueOf(event.error));
+            }
             if (event.process() < 0) {
                 return null;
             }
@@ -210,6 +249,12 @@ public final class HistoryReader {
                 throw new MalformedEventException("process " + event.process() + " completes " + event.f()
                         + ", but the operation that it invoked at event " + operation.invokeIndex + " was "
                         + operation.f);
+            }
+            if (event.kind() == OperationKind.POLL && event.type() == EventType.OK && !event.hasPollResults) {
+                if (!foreign) {
+                    throw EventParser.withoutResult(event);
+                }
+                return endUnknown(event, operation, "ok without a result"); // Maelstrom's final polls
             }
             operation.open = false;
             operation.mergeInto(event);

@@ -148,7 +148,7 @@ public final class PackedHistory {
             event.index = index;
             event.time = lastTime;
             operation();
-            HistoryReader.visit(event, operations.accept(event), visitor);
+            HistoryReader.visit(event, operations.accept(event, line), visitor);
         }
         events += count;
     }

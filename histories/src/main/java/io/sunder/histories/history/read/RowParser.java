@@ -79,7 +79,9 @@ final class RowParser implements Runnable, Rows.Handler {
     static Optional<HistoryHeader> first(JsonNode node, EventParser events, Event event) {
         if (node.has("format")) {
             try {
-                return Optional.of(HistoryHeader.ofJson(node));
+                HistoryHeader header = HistoryHeader.ofJson(node);
+                events.header(header);
+                return Optional.of(header);
             } catch (IllegalArgumentException | ArithmeticException e) {
                 throw new MalformedEventException(String.valueOf(e.getMessage()));
             }

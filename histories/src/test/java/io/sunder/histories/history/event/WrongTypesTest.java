@@ -78,7 +78,8 @@ class WrongTypesTest {
     @MethodSource("rows")
     void inJsonInEdnAndInSeveralPasses(String row) throws Throwable {
         assertStrict(row, json -> HistoryCheck.check(file("\n" + json)));
-        assertStrict(row, json -> HistoryCheck.check(file("\n" + edn(json))));
+        String header = row.equals(HEADER) ? "" : "{:format \"sunder-history/1\"}"; // Jepsen's events may be odd
+        assertStrict(row, json -> HistoryCheck.check(file(header + "\n" + edn(json))));
         assertStrict(
                 row, json -> MultiPassCheck.check(HistorySource.of(file("\n" + json)), 1, folder, 1 << 24, pass -> {}));
     }
