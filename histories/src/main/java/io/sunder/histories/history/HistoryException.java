@@ -10,6 +10,7 @@ public final class HistoryException extends SunderException {
     private static final long serialVersionUID = 1L;
 
     private final long line;
+    private final String reason;
 
     /** Creates an exception for a line of a file, counted from 1, or for the whole file if {@code line} is 0. */
     public HistoryException(Path file, long line, String reason) {
@@ -25,6 +26,12 @@ public final class HistoryException extends SunderException {
     public HistoryException(String where, long line, String reason) {
         super(where + (line > 0 ? ", line " + line : "") + ": " + reason);
         this.line = line;
+        this.reason = reason;
+    }
+
+    /** Returns the message without the file and the line. */
+    public String reason() {
+        return reason;
     }
 
     /** Returns the line, counted from 1, or 0 if the error is not specific to a line. */

@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 
 /** Escapes control characters in text from a history or a log, so that the text cannot overwrite terminal output. */
 public final class Printable {
-    private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069]");
+    private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Cs}\\u202a-\\u202e\\u2066-\\u2069]");
     private static final Pattern CONTROLS_EXCEPT_LAYOUT = Pattern.compile("(?![\\n\\t]|\\r\\n)" + CONTROLS);
     private static final Pattern CONTROLS_EXCEPT_COLOURS =
             Pattern.compile("(?!\\e\\[(?:[012]|(?:1;)?3[1-6])m)" + CONTROLS_EXCEPT_LAYOUT);

@@ -1,9 +1,8 @@
 package io.sunder.workloads.application;
 
-import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.read.TextFile;
 import io.sunder.workloads.time.Clock;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,6 +33,8 @@ import tools.jackson.databind.JsonNode;
  * <p>Thread-safe.
  */
 public final class InputRecords {
+    private static final int MAX_FILE_BYTES = 1 << 30;
+
     private static final int RANDOM_BOUND = 1_000;
 
     private static final int PERCENT = 100;
@@ -131,9 +132,9 @@ public final class InputRecords {
     private static List<TextRecord> read(Path file, Input.Format format) {
         List<String> lines;
         try {
-            lines = Files.readAllLines(file);
-        } catch (IOException e) {
-            throw new IllegalArgumentException("the input file " + file + " cannot be read: " + IoReason.of(e), e);
+            lines = TextFile.read(file, MAX_FILE_BYTES).lines().toList();
+        } catch (HistoryException e) {
+            throw new IllegalArgumentException("the input file cannot be read: " + e.getMessage(), e);
         }
         List<TextRecord> records = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {

@@ -9,13 +9,14 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.yaml.ParseErrors;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
-import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.read.TextFile;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -104,10 +105,13 @@ public final class TargetFile implements Target {
             }
             return named.matches(".*\\.ya?ml")
                     ? Optional.of(new TargetFile(
-                            Path.of(named).toAbsolutePath().normalize().toString(), Files.readString(Path.of(named))))
+                            Path.of(named).toAbsolutePath().normalize().toString(),
+                            TextFile.read(Path.of(named), TextFile.MAX_BYTES)))
                     : Optional.empty();
         } catch (IOException e) {
-            throw new ScenarioException(named, "cannot read the target file: " + IoReason.of(e));
+            throw new UncheckedIOException(e);
+        } catch (HistoryException e) {
+            throw new ScenarioException(named, "cannot read the target file: " + e.reason());
         }
     }
 

@@ -13,14 +13,11 @@ import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
-import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.Percentile;
+import io.sunder.histories.history.read.TextFile;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,22 +46,15 @@ public final class ScenarioFile {
     private ScenarioFile() {}
 
     /**
-     * Reads a file for {@link #parse(String, String)}.
+     * Reads a scenario for {@link #parse(String, String)}, or another file of settings.
      *
-     * @throws ScenarioException if the file is missing, unreadable or not UTF-8 text
+     * @throws ScenarioException if the file is missing, unreadable, too large or not text
      */
     public static String text(Path file) {
         try {
-            if (Files.isDirectory(file)) {
-                throw new ScenarioException(file.toString(), "is a directory; a scenario file was expected");
-            }
-            return Files.readString(file);
-        } catch (NoSuchFileException e) {
-            throw new ScenarioException(file.toString(), "no such file");
-        } catch (CharacterCodingException e) {
-            throw new ScenarioException(file.toString(), "not UTF-8 text");
-        } catch (IOException e) {
-            throw new ScenarioException(file.toString(), "cannot be read: " + IoReason.of(e));
+            return TextFile.read(file, TextFile.MAX_BYTES);
+        } catch (HistoryException e) {
+            throw new ScenarioException(file + (e.line() > 0 ? ":" + e.line() : ""), e.reason());
         }
     }
 

@@ -398,7 +398,7 @@ class ScenarioFileTest {
     void saysThatAFileIsMissing() {
         assertTrue(assertThrows(ScenarioException.class, () -> ScenarioFile.text(Path.of("nowhere.yaml")))
                 .getMessage()
-                .contains("nowhere.yaml: no such file"));
+                .contains("nowhere.yaml: there is no such file"));
     }
 
     @Test

@@ -3,11 +3,8 @@ package io.sunder.harness.diagnosis;
 import io.sunder.harness.broker.LogPatterns;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.io.yaml.SecretSettings;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.history.read.TextLines;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,14 +36,13 @@ final class LoggedExceptions {
     private LoggedExceptions() {}
 
     /** Passes on the exceptions of the node with a directory, in order. {@code start} is time 0 of the run. */
-    static void read(Path directory, Instant start, Consumer<Logged> consumer) throws IOException {
+    static void read(Path directory, Instant start, Consumer<Logged> consumer) {
         String node = String.valueOf(directory.getFileName());
-        // Unlike Files.newBufferedReader, this reader replaces the malformed bytes that a crash can leave.
-        try (BufferedReader log = new BufferedReader(
-                new InputStreamReader(Files.newInputStream(new NodeFiles(directory).log()), StandardCharsets.UTF_8))) {
+        try (TextLines log = TextLines.ofServers(HistorySource.of(new NodeFiles(directory).log()))) {
             String stamp = "";
             Optional<Logged> rootCause = Optional.empty();
-            for (String line = log.readLine(); line != null; line = log.readLine()) {
+            while (log.next()) {
+                String line = log.text();
                 Matcher entry = LogPatterns.KAFKA.timestamp().matcher(line);
                 Matcher throwable = THROWABLE.matcher(line);
                 if (entry.lookingAt()) {

@@ -7,6 +7,7 @@ import io.sunder.harness.diagnosis.LoggedExceptions.Logged;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.TraceFile;
@@ -144,7 +145,7 @@ final class StallErrors {
             if (run.isPresent() && start.isPresent()) {
                 exceptions = exceptions(RunDirectory.of(run.get()).nodes(), start.get());
             }
-        } catch (IOException e) {
+        } catch (IOException | HistoryException e) {
             lines.add("the server logs cannot be read: " + e);
         }
         List<Tally> protocolErrors = protocolErrors(trace);

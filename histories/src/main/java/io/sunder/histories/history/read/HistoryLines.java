@@ -1,10 +1,13 @@
 package io.sunder.histories.history.read;
 
 import io.sunder.histories.history.Compression;
+import io.sunder.histories.history.Compression.PeekStream;
 import io.sunder.histories.history.LineBuffer;
+import io.sunder.histories.history.read.HistorySource.Content;
 import io.sunder.histories.history.read.Rows.RowFeed;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import tools.jackson.core.JacksonException;
@@ -18,7 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class HistoryLines {
     private static final JsonMapper MAPPER = new JsonMapper();
-    private static final int BUFFER_BYTES = 1 << 16;
 
     /** Receives the lines in order. The byte array is reused for the next line. */
     public interface Visitor {
@@ -37,30 +39,17 @@ public final class HistoryLines {
      * @throws IOException if the file cannot be read or the visitor fails
      */
     public static void read(Path file, Visitor visitor) throws IOException {
-        try (RowFeed feed = HistorySource.of(file).open()) {
-            byte[] chunk = new byte[BUFFER_BYTES];
-            LineBuffer line = new LineBuffer(BUFFER_BYTES);
-            for (int count = feed.read(chunk, 0, chunk.length); count >= 0; count = feed.read(chunk, 0, chunk.length)) {
-                lines(chunk, count, line, visitor);
-            }
-            visit(line, visitor, true);
-        }
-    }
-
-    /** Visits the lines that end in a chunk, and buffers the start of the next line. */
-    private static void lines(byte[] chunk, int count, LineBuffer line, Visitor visitor) throws IOException {
-        int from = 0;
-        while (from < count) {
-            int to = from;
-            while (to < count && chunk[to] != '\n') {
-                to++;
-            }
-            line.put(chunk, line.length() == 0 ? skipSpaces(chunk, from, to) : from, to);
-            if (to < count) {
-                visit(line, visitor, false);
+        HistorySource source = HistorySource.of(file);
+        RowFeed feed = source.open();
+        Content rows = new Content(new PeekStream(feed), feed::truncation);
+        try (TextLines lines = new TextLines(source, rows, LineFeed.MAX_LINE_BYTES, false)) {
+            LineBuffer line = new LineBuffer(512);
+            while (lines.next()) {
+                ByteBuffer bytes = lines.bytes();
                 line.clear();
+                line.put(bytes.array(), skipSpaces(bytes.array(), bytes.position(), bytes.limit()), bytes.limit());
+                visit(line, visitor, !lines.isTerminated());
             }
-            from = to + 1;
         }
     }
 

@@ -7,10 +7,9 @@ import io.sunder.harness.diagnosis.VersionRange;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
-import io.sunder.histories.history.IoReason;
+import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.Suggestion;
 import io.sunder.histories.verdict.AnomalyKind;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,16 +42,7 @@ public final class BaselineFile {
     private BaselineFile() {}
 
     static List<BaselineEntry> read(Path file) {
-        return parse(file.toString(), text(file));
-    }
-
-    /** Returns the text of a file, or throws a {@link ScenarioException} if it cannot be read. */
-    public static String text(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new ScenarioException(file.toString(), "the baseline cannot be read: " + IoReason.of(e));
-        }
+        return parse(file.toString(), ScenarioFile.text(file));
     }
 
     static List<BaselineEntry> parse(String source, String text) {
@@ -158,7 +148,7 @@ public final class BaselineFile {
      * @throws ScenarioException if the file or an entry is invalid, or the file does not end with its list of findings
      */
     public static String withEntries(Path file, List<BaselineEntry> added) {
-        String old = Files.exists(file) ? text(file).stripTrailing() + "\n" : HEADING;
+        String old = Files.exists(file) ? ScenarioFile.text(file).stripTrailing() + "\n" : HEADING;
         int expected = parse(file.toString(), old).size() + added.size();
         String items = added.stream().map(BaselineFile::format).collect(Collectors.joining());
         parse("the new entry", "findings:\n" + items);

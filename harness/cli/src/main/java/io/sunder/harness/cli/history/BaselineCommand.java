@@ -11,6 +11,7 @@ import io.sunder.harness.diagnosis.Signatures;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.HistoryHeader;
@@ -183,7 +184,7 @@ public final class BaselineCommand implements Runnable {
         /** Writes the entries, and prints every line that the file gains. */
         private void append(List<BaselineEntry> entries) {
             long oldLines = Files.exists(file)
-                    ? BaselineFile.text(file).stripTrailing().lines().count()
+                    ? ScenarioFile.text(file).stripTrailing().lines().count()
                     : 0;
             String text = BaselineFile.withEntries(file, entries);
             RunDirectory.write(file, text);

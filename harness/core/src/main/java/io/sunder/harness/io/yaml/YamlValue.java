@@ -88,6 +88,7 @@ public final class YamlValue {
                 .setAllowDuplicateKeys(false)
                 .setMaxAliasesForCollections(Integer.MAX_VALUE) // their expansion is limited instead
                 .setCodePointLimit(MAX_CODE_POINTS)
+                .setBufferSize(1 << 16) // the parser copies all of a long value for each buffer
                 .build();
         try {
             List<Node> roots = new ArrayList<>();

@@ -2,11 +2,10 @@ package io.sunder.extension.assess.input;
 
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.yaml.YamlValue;
-import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.read.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -27,20 +26,15 @@ import java.util.Properties;
  */
 record InputText(String name, String source, int firstLine, String text) {
 
-    private static final int MAX_BYTES = 4 * 1024 * 1024;
     private static final int MAX_PROFILES = 100;
 
     /** Reads a file that the user has named. Tolerates bytes that are not UTF-8, as in the comments of properties. */
     static InputText read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
-                throw new ScenarioException(file.toString(), "is larger than 4 MiB; pass only what configures Kafka");
-            }
-            String text = new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
+        try {
+            String text = TextFile.readAnyBytes(file, TextFile.MAX_BYTES);
             return new InputText(String.valueOf(file.getFileName()), file.toString(), 1, text);
-        } catch (IOException e) {
-            throw new ScenarioException(file.toString(), "cannot be read: " + IoReason.of(e));
+        } catch (HistoryException e) {
+            throw new ScenarioException(file.toString(), e.reason());
         }
     }
 
@@ -60,7 +54,7 @@ record InputText(String name, String source, int firstLine, String text) {
         return locate(input, path.value())
                 .filter(real -> Files.isRegularFile(real)
                         && Files.isReadable(real)
-                        && real.toFile().length() <= MAX_BYTES)
+                        && real.toFile().length() <= TextFile.MAX_BYTES)
                 .map(real -> new InputText(
                         name,
                         path.isFromVariable()
