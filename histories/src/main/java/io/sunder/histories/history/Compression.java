@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
@@ -31,7 +32,16 @@ public enum Compression {
 
     private static final int GZIP_BUFFER = 1 << 16;
 
-    private static final int MAX_MAGIC_BYTES = 4;
+    private static final int MAX_MAGIC_BYTES = 6;
+
+    /** The magic bytes of formats that are not read, with the programs that unpack them. */
+    private static final Map<String, String> OTHER_FORMATS =
+            Map.of("fd377a585a00", "xz", "425a68393141", "bzip2", "04224d18", "lz4", "377abcaf271c", "7z");
+
+    /** Content may exceed {@link #ALWAYS_ALLOWED_BYTES} only up to this multiple of its compressed size. */
+    private static final long MAX_EXPANSION = 1_000;
+
+    private static final long ALWAYS_ALLOWED_BYTES = 256L << 20;
 
     /** The magic bytes, in hexadecimal. */
     private final String magic;
@@ -70,6 +80,7 @@ public enum Compression {
      * Returns a decompressing stream if the input starts with known magic bytes, otherwise the input itself.
      *
      * @throws EOFException if the input ends within the magic bytes
+     * @throws IOException if the input has another compression
      */
     static InputStream open(PeekStream in) throws IOException {
         String start = HexFormat.of().formatHex(in.peek(MAX_MAGIC_BYTES));
@@ -78,6 +89,11 @@ public enum Compression {
         }
         if (start.startsWith(ZSTD.magic)) {
             return Zstandard.decompress(in);
+        }
+        for (Map.Entry<String, String> other : OTHER_FORMATS.entrySet()) {
+            if (start.startsWith(other.getKey())) {
+                throw new IOException("it is compressed with " + other.getValue() + "; unpack it, or use gzip or zstd");
+            }
         }
         if (!start.isEmpty() && (GZIP.magic.startsWith(start) || ZSTD.magic.startsWith(start))) {
             throw new EOFException();
@@ -140,6 +156,7 @@ public enum Compression {
         private final InputStream in;
         private boolean truncated;
         private boolean trailingData;
+        private long produced;
 
         public Decompressed(PeekStream raw) throws IOException {
             this.raw = raw;
@@ -178,6 +195,11 @@ public enum Compression {
                 int count = in.read(target, offset, length);
                 if (count < 0 && in instanceof GzipMembers gzip) {
                     trailingData = gzip.hasTrailingData();
+                }
+                produced += Math.max(0, count);
+                if (produced > Math.max(ALWAYS_ALLOWED_BYTES, MAX_EXPANSION * raw.consumed())) {
+                    throw new IOException("it expands to more than " + (ALWAYS_ALLOWED_BYTES >> 20) + " MiB and "
+                            + MAX_EXPANSION + " times its size; if you trust it, decompress it yourself");
                 }
                 return count;
             } catch (EOFException e) {

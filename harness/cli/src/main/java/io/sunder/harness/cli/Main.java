@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -218,7 +219,12 @@ public final class Main implements Runnable {
         command.setExecutionStrategy(parsed -> {
             rejectMissingCommand(parsed);
             rejectIgnoredArguments(parsed);
-            return new CommandLine.RunLast().execute(parsed);
+            IntSupplier execution = () -> new CommandLine.RunLast().execute(parsed);
+            boolean showsReading = parsed.hasSubcommand()
+                    && ANALYSIS.contains(
+                            parsed.subcommand().commandSpec().userObject().getClass())
+                    && !parsed.subcommand().hasMatchedOption("--quiet");
+            return showsReading ? ReadingStatus.during(execution) : execution.getAsInt();
         });
         Converters.register(command);
         command.setUsageHelpAutoWidth(true);

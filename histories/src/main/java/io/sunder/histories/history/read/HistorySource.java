@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.function.IOSupplier;
 
@@ -82,7 +83,7 @@ public final class HistorySource {
 
     /** Copies this stream to a file, and returns a source with the same names that can be read repeatedly. */
     public HistorySource copiedTo(Path copy) throws IOException {
-        try (InputStream in = opener.get();
+        try (InputStream in = openRaw();
                 OutputStream out = Files.newOutputStream(copy)) {
             IOUtils.copyLarge(in, out);
         }
@@ -152,15 +153,41 @@ public final class HistorySource {
             return decoded;
         }
         TextLines lines = new TextLines(this, decoded, LineFeed.MAX_LINE_BYTES, false);
-        return new Content(new PeekStream(new ContainerOutput(lines, containers.get(0))), decoded.truncation());
+        return new Content(new PeekStream(new PrefixedLines(lines, containers.get(0))), decoded.truncation());
     }
 
     private static List<String> containers(Content content) {
-        byte[] first = content.bytes().peek(1);
-        return first.length == 0 || first[0] == '{' // a history is checked without loading the patterns
-                ? List.of()
-                : ContainerOutput.containers(
-                        new String(content.bytes().peek(PREFIX_DETECTION_BYTES), StandardCharsets.ISO_8859_1));
+        String start = start(content);
+        return start.isEmpty() ? List.of() : PrefixedLines.containers(start);
+    }
+
+    /** Returns the start of a file that may have prefixes. A history is thus checked without loading their patterns. */
+    private static String start(Content content) {
+        byte[] first = content.bytes().peek(2);
+        return first.length < 2 || (first[0] == '{' && first[1] != 0)
+                ? ""
+                : new String(content.bytes().peek(PREFIX_DETECTION_BYTES), StandardCharsets.ISO_8859_1);
+    }
+
+    /** For a file that has no known format, returns what about the way in which it was saved may be the cause. */
+    public Optional<String> oddity() {
+        Content content = content();
+        try {
+            return oddity(start(content));
+        } finally {
+            IOUtils.closeQuietly(content.bytes());
+        }
+    }
+
+    private static Optional<String> oddity(String start) {
+        if (start.isEmpty()) {
+            return Optional.empty();
+        }
+        return Pattern.compile("(?:[^\\x00]\\x00){4}|(?:\\x00[^\\x00]){4}")
+                        .matcher(start)
+                        .lookingAt()
+                ? Optional.of("has a zero in every other byte, as UTF-16 without a byte order mark; save it as UTF-8")
+                : PrefixedLines.oddity(start);
     }
 
     /**
@@ -172,11 +199,13 @@ public final class HistorySource {
 
     RowFeed open() throws IOException {
         Content content = content();
-        if (isScenario(content.bytes)) {
+        Optional<String> refusal = isScenario(content.bytes)
+                ? Optional.of(
+                        "this is a scenario, not a history; 'sunder run' runs it, 'sunder run --dry-run' only checks it")
+                : oddity(start(content));
+        if (refusal.isPresent()) {
             content.bytes.close();
-            throw error(
-                    0,
-                    "this is a scenario, not a history; 'sunder run' runs it, 'sunder run --dry-run' only checks it");
+            throw error(0, refusal.get());
         }
         return isEdn(content.bytes)
                 ? new EdnFeed(where, new EdnRows(content.bytes), content.truncation)
@@ -193,13 +222,18 @@ public final class HistorySource {
         }
         InputStream raw = InputStream.nullInputStream();
         try {
-            raw = opener.get();
+            raw = openRaw();
             Decompressed decompressed = new Decompressed(new PeekStream(raw));
             return new Content(new PeekStream(Utf8Text.of(new PeekStream(decompressed))), decompressed::truncation);
         } catch (IOException e) {
             IOUtils.closeQuietly(raw);
             throw unreadable(0, e);
         }
+    }
+
+    private InputStream openRaw() throws IOException {
+        long size = file.isPresent() ? Files.size(file.get()) : 0;
+        return new InputProgress(opener.get(), where, size);
     }
 
     /** A run writes its log from the start, but creates its history only when the cluster is ready. */

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * The output of one container, without the prefix that {@code docker compose logs} or {@code kubectl logs --prefix} has
  * put before each line. A prefix is removed only if all lines have the same one, so lines that differ stay different.
  */
-final class ContainerOutput extends InputStream {
+final class PrefixedLines extends InputStream {
     private static final String COLOUR = "(?:\\e\\[[\\d;]{0,20}[mK]){0,3}";
 
     /** Compose pads a name with at least two spaces. The group that has matched is the container. */
@@ -24,13 +24,17 @@ final class ContainerOutput extends InputStream {
             Pattern.compile("\\s*|Attaching to .*|Defaulted container \".*| (?:Container|Network|Volume) \\S+ +\\w+ *|"
                     + COLOUR + "\\S+ exited with code \\d+.*|" + COLOUR);
 
+    /** This prefix is kept, because it may be all that tells two values apart. */
+    private static final Pattern TIMESTAMP =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:]{8}\\.\\d{9}(?:Z|[+-][\\d:]{5}) ");
+
     private static final int MAX_PREFIX_BYTES = 1 << 10;
 
     private final TextLines lines;
     private final String container;
     private ByteBuffer line = ByteBuffer.allocate(0);
 
-    ContainerOutput(TextLines lines, String container) {
+    PrefixedLines(TextLines lines, String container) {
         this.lines = lines;
         this.container = container;
     }
@@ -47,6 +51,19 @@ final class ContainerOutput extends InputStream {
         return named.contains(Optional.<String>empty())
                 ? List.of()
                 : named.stream().map(Optional::orElseThrow).toList();
+    }
+
+    /** Returns why the start of a file is not the plain output of one container, if it has prefixes. */
+    static Optional<String> oddity(String start) {
+        List<String> containers = containers(start);
+        if (containers.size() > 1) {
+            return Optional.of("has the output of several containers, such as " + containers.get(0) + " and "
+                    + containers.get(1) + "; save that of each in a file of its own");
+        }
+        return TIMESTAMP.matcher(start).lookingAt()
+                ? Optional.of("has a time before its lines, as 'docker logs' and 'kubectl logs' add for --timestamps;"
+                        + " save it without that option")
+                : Optional.empty();
     }
 
     private static Optional<String> container(Matcher prefix) {
@@ -76,8 +93,7 @@ final class ContainerOutput extends InputStream {
         Optional<String> named = container(prefix);
         if (named.equals(Optional.of(container))) {
             return bytes.position(bytes.position() + prefix.end());
-        } else if (NOTICE.matcher(start.strip()).matches()
-                || NOTICE.matcher(start).matches()) {
+        } else if (NOTICE.matcher(start).matches()) {
             return bytes.position(bytes.position() + length);
         } else if (named.isEmpty() && !lines.isTerminated()) {
             return bytes; // its reader knows what a cut line means
