@@ -64,17 +64,17 @@ public final class ReportFile {
      *
      * @param arguments if the file is temporary, the shell words with which a command obtains it again
      */
-    public static Path write(HistorySource source, Optional<String> arguments, List<Path> brokerLogs, Path report) {
-        Path history = source.file().orElseThrow();
-        if (Files.exists(history) && !Files.isRegularFile(history)) {
-            throw new HistoryException(history.toString(), 0, "is neither a history file nor a run directory");
-        }
+    public static Path write(
+            HistorySource source, Optional<String> arguments, List<HistorySource> brokerLogs, Path report) {
+        Path history = source.file()
+                .filter(file -> !Files.isDirectory(file))
+                .orElseThrow(() -> source.error(0, "is neither a history file nor a run directory"));
         ReportPreparation preparation = new ReportPreparation();
         CheckedHistory checked = HistoryCheck.examine(source, preparation);
         BrokerLogs logs = brokerLogs.isEmpty()
                 ? BrokerLogs.NONE
                 : BrokerLogs.read(
-                        brokerLogs.stream().map(HistorySource::of).toList(),
+                        brokerLogs,
                         checked.history()
                                 .header()
                                 .flatMap(HistoryHeader::started)

@@ -324,8 +324,11 @@ class BrokerLogsTest {
                     out);
         }
         List<Path> logs = List.of(file("a.log", ELECTED), file("b.log", DEPOSED.replaceAll("(,\\d+)]", "$1+02:00]")));
-        String page = Files.readString(
-                ReportFile.write(HistorySource.of(history), Optional.empty(), logs, folder.resolve("report.html")));
+        String page = Files.readString(ReportFile.write(
+                HistorySource.of(history),
+                Optional.empty(),
+                logs.stream().map(HistorySource::of).toList(),
+                folder.resolve("report.html")));
 
         assertThat(page).contains("data-tone=\"valid\"", "truncated 25 \u2192 20 at 7.5");
         JsonNode data = data(page);

@@ -31,9 +31,17 @@ record HistoryInput(
         return InputFiles.inFile(source.get());
     }
 
+    /** Returns this input, with a copy in place of a stream. */
+    HistoryInput copied() {
+        HistorySource copy = inFile();
+        return new HistoryInput(origin, files, arguments, () -> copy, temporary);
+    }
+
     /** Writes the HTML report, by default into the run or beside the origin, and returns its path. */
-    Path report(List<Path> brokerLogs, Optional<Path> output) {
-        List<Path> inputs = Stream.concat(files.stream(), brokerLogs.stream()).toList();
+    Path report(List<HistoryInput> brokerLogs, Optional<Path> output) {
+        List<Path> inputs = Stream.concat(Stream.of(this), brokerLogs.stream())
+                .flatMap(input -> input.files().stream())
+                .toList();
         output.ifPresent(file -> OutputFile.requireReplaceable(file, inputs, Set.of()));
         HistorySource history = inFile();
         Path named = arguments.isPresent() ? origin.toAbsolutePath().normalize() : Path.of("history");
@@ -43,6 +51,10 @@ record HistoryInput(
                 ? ReportFile.of(beside)
                 : Path.of(beside + ".require.html");
         Optional<String> subject = Optional.of(arguments.orElse("-")).filter(words -> temporary);
-        return ReportFile.write(history, subject, brokerLogs, output.orElseGet(() -> ReportFile.requireOwn(usual)));
+        return ReportFile.write(
+                history,
+                subject,
+                brokerLogs.stream().map(HistoryInput::inFile).toList(),
+                output.orElseGet(() -> ReportFile.requireOwn(usual)));
     }
 }

@@ -1,7 +1,6 @@
 package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.history.InputFiles.InputFile;
-import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.error.RunException;
@@ -44,8 +43,11 @@ final class HistoryInputs {
 
     /** Returns the only history that the arguments name, by default the latest run. Several are a usage error. */
     HistoryInput resolveOne(List<String> arguments) {
-        List<InputFile> files =
-                files(arguments.isEmpty() && lists.all().isEmpty() ? List.of("latest") : arguments, false);
+        return oneOf(files(arguments.isEmpty() && lists.all().isEmpty() ? List.of("latest") : arguments, false));
+    }
+
+    /** Like {@link #resolveOne}, for files that have been found. */
+    HistoryInput oneOf(List<InputFile> files) {
         for (InputFile file : files) {
             HistorySource source = file.input().source().get();
             if (file.kind() == FileKind.UNKNOWN && source.file().isEmpty()) {
@@ -93,7 +95,8 @@ final class HistoryInputs {
     private HistoryInput imported(List<HistoryInput> logs, ValueListOptions values) {
         ObjectNode contract = requirements.contractFields();
         Requirements required = requirements.withoutSettings();
-        boolean streamed = values.all().contains(OutputFile.STANDARD)
+        boolean streamed = values.all().stream()
+                        .anyMatch(list -> StoreOption.source(list).file().isEmpty())
                 || logs.stream().anyMatch(log -> log.arguments().isEmpty());
         String words = Stream.of(
                         logs.stream().flatMap(log -> log.arguments().stream()).distinct(),
@@ -101,7 +104,9 @@ final class HistoryInputs {
                         requirements.settingWords())
                 .flatMap(part -> part)
                 .collect(Collectors.joining(" "));
-        Path origin = logs.isEmpty() ? values.all().get(0) : logs.get(0).origin();
+        Path origin = logs.isEmpty()
+                ? InputFiles.existingPart(values.all().get(0))
+                : logs.get(0).origin();
         Supplier<HistorySource> source = () -> {
             HistoryImport.Sources sources =
                     values.with(logs.stream().map(log -> log.source().get()).toList());
@@ -112,7 +117,9 @@ final class HistoryInputs {
                     + (sources.count() > 1 ? " (" + sources.count() + " files)" : "");
             return HistorySource.of(file).named(name, name).requiring(required);
         };
-        List<Path> files = Stream.concat(logs.stream().flatMap(log -> log.files().stream()), values.all().stream())
+        List<Path> files = Stream.concat(
+                        logs.stream().flatMap(log -> log.files().stream()),
+                        values.all().stream().map(InputFiles::existingPart))
                 .toList();
         return new HistoryInput(origin, files, Optional.of(words).filter(any -> !streamed), source, true);
     }

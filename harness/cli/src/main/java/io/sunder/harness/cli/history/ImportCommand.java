@@ -2,7 +2,6 @@ package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.Converters.NameValue;
 import io.sunder.harness.cli.option.OutputFile;
-import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.error.UsageException;
 import io.sunder.histories.convert.FileKind;
 import io.sunder.histories.convert.HistoryImport;
@@ -75,9 +74,13 @@ public final class ImportCommand implements Runnable {
         lists.validate(files.stream());
         OutputFile.requireJsonLinesName(output);
         OutputFile.requireReplaceable(
-                output, Stream.concat(files.stream(), lists.all().stream()).toList(), Set.of(FileKind.HISTORY));
+                output,
+                Stream.concat(files.stream(), lists.all().stream())
+                        .map(InputFiles::existingPart)
+                        .toList(),
+                Set.of(FileKind.HISTORY));
         ObjectNode contractFields = UsageException.wrapInvalid(() -> ContractJson.parseFields(NameValue.map(contract)));
-        write(lists.with(files.stream().map(StoreOption::source).toList()), contractFields, output);
+        write(lists.with(files.stream().map(InputFiles::one).toList()), contractFields, output);
     }
 
     /** Imports files, and prints the assumptions to standard error. */

@@ -84,6 +84,49 @@ final class InputFiles {
                 FileKind.UNKNOWN, new HistoryInput(file, List.of(file), Optional.empty(), failure, false)));
     }
 
+    /**
+     * Returns the one file that an argument names, whatever it contains: a path, a pipe, standard input, an archive's
+     * entry, or an archive of one file. The source can be read repeatedly.
+     */
+    static HistorySource one(Path argument) {
+        Path existing = existingPart(argument);
+        HistorySource file = inFile(StoreOption.source(argument.equals(OutputFile.STANDARD) ? argument : existing));
+        FileKind kind = FileKind.of(() -> file);
+        if (!kind.isArchive()) {
+            return existing.equals(argument) ? file : StoreOption.source(argument);
+        }
+        try {
+            Path directory = temporaryDirectory();
+            Archive.unpack(file.file().orElseThrow(), kind, directory);
+            Path entry = directory.resolve(existing.relativize(argument));
+            if (Files.isDirectory(entry)) {
+                try (Stream<Path> all = Files.walk(entry)) {
+                    List<Path> files = evidence(
+                            entry, all.filter(Files::isRegularFile).sorted().toList());
+                    if (files.size() != 1) {
+                        throw new HistoryException(
+                                argument,
+                                0,
+                                "is an archive of " + files.size() + " files; name one, as in "
+                                        + existing.resolve("FILE") + ", or save a spreadsheet as text");
+                    }
+                    entry = files.get(0);
+                }
+            }
+            return HistorySource.of(entry).named(argument.toString(), String.valueOf(entry.getFileName()));
+        } catch (IOException e) {
+            throw file.unreadable(0, e);
+        }
+    }
+
+    /** Returns the archive into which a path continues, or else the path. */
+    static Path existingPart(Path file) {
+        return Stream.iterate(file, Objects::nonNull, Path::getParent)
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .orElse(file);
+    }
+
     /** Returns a source that has a file, and copies a stream for that. */
     static HistorySource inFile(HistorySource source) {
         return source.file().isPresent()
@@ -116,13 +159,10 @@ final class InputFiles {
             addStream(HistorySource.standardInput(System.in), System.in);
         } else if (Files.isDirectory(file)) {
             addDirectory(file, file);
-        } else if (Files.exists(file) && !Files.isRegularFile(file)) {
+        } else if (HistorySource.of(file).file().isEmpty()) {
             addStream(HistorySource.of(file), new FileInputStream(file.toFile()));
         } else {
-            Path existing = Stream.iterate(file, Objects::nonNull, Path::getParent)
-                    .filter(Files::isRegularFile)
-                    .findFirst()
-                    .orElse(file);
+            Path existing = existingPart(file);
             FileKind kind = FileKind.of(() -> HistorySource.of(existing));
             if (kind.isArchive()) {
                 origin = existing;

@@ -1,5 +1,6 @@
 package io.sunder.harness.cli.history;
 
+import io.sunder.harness.cli.history.InputFiles.InputFile;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.StandardOutput;
@@ -11,7 +12,6 @@ import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.runner.ReportFile;
 import io.sunder.histories.convert.FileKind;
 import io.sunder.histories.history.Requirements;
-import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,30 +65,40 @@ public final class ReportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<String> evidence = new ArrayList<>();
-        List<Path> logs = new ArrayList<>();
+        inputs.lists.validate(names.stream().map(Path::of));
+        List<InputFile> evidence = new ArrayList<>();
+        List<HistoryInput> logs = new ArrayList<>();
         for (String name : names) {
-            Path file = Path.of(name);
+            Path path = Path.of(name);
+            List<InputFile> files = InputFiles.of(path, inputs.store, false);
+            // A device may never end, so it is not copied.
+            boolean isDevice = Path.of("/dev").equals(path.getParent()) && !path.endsWith("stdin");
+            if (isDevice
+                    || Files.isDirectory(path)
+                    || files.stream().anyMatch(file -> file.kind() != FileKind.UNKNOWN)) {
+                evidence.addAll(files);
+                continue;
+            }
+            List<HistoryInput> unknown =
+                    files.stream().map(file -> file.input().copied()).toList();
             // After the first argument, the reader of brokers' logs reports a file of no known kind.
             boolean first = evidence.isEmpty() && logs.isEmpty();
-            boolean isLog = Files.isRegularFile(file)
-                    ? FileKind.of(() -> HistorySource.of(file)) == FileKind.UNKNOWN
-                            && (!first || BrokerLogs.isLog(HistorySource.of(file)))
-                    : !first && !Files.isDirectory(file) && !file.equals(OutputFile.STANDARD);
-            if (isLog) {
-                logs.add(file);
+            if (!first || unknown.stream().allMatch(file -> BrokerLogs.isLog(file.inFile()))) {
+                logs.addAll(unknown);
             } else {
-                evidence.add(name);
+                unknown.forEach(file -> evidence.add(new InputFile(FileKind.UNKNOWN, file)));
             }
         }
         if (evidence.isEmpty() && inputs.lists.all().isEmpty() && !logs.isEmpty()) {
             return reportLogs(logs);
         }
-        System.out.println(inputs.resolveOne(evidence).report(logs, output));
+        HistoryInput history = names.isEmpty() ? inputs.resolveOne(names) : inputs.oneOf(evidence);
+        System.out.println(history.report(logs, output));
         return ExitCode.VALID;
     }
 
-    private int reportLogs(List<Path> files) {
+    private int reportLogs(List<HistoryInput> logs) {
+        List<Path> files = logs.stream().flatMap(log -> log.files().stream()).toList();
         if (!inputs.requirements.requirements().equals(Requirements.DEFAULT)) {
             throw new UsageException("--require, --contract and --allow-missing-evidence need a history, but "
                     + files.get(0) + " is a broker's log");
@@ -96,7 +106,7 @@ public final class ReportCommand implements Callable<Integer> {
         output.ifPresent(file -> OutputFile.requireReplaceable(file, files, Set.of()));
         Path target = output.orElseGet(() -> ReportFile.requireOwn(Path.of("broker-logs.html")));
         BrokerLogs read = BrokerLogs.read(
-                files.stream().map(HistorySource::of).toList(), Optional.empty(), ZoneId.systemDefault());
+                logs.stream().map(HistoryInput::inFile).toList(), Optional.empty(), ZoneId.systemDefault());
         Path report = ReportFile.write(read, target);
         TerminalSummary summary = new TerminalSummary(Colour.YELLOW, Outcome.UNKNOWN.name(), read.headline());
         read.describeFindings(MAX_FINDINGS_OF_A_KIND)

@@ -2,7 +2,6 @@ package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.OutputFile;
-import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.error.UsageException;
 import io.sunder.histories.convert.HistoryImport;
 import io.sunder.histories.history.read.HistorySource;
@@ -68,6 +67,6 @@ final class ValueListOptions {
     }
 
     private static List<HistorySource> sources(List<Path> files) {
-        return files.stream().map(StoreOption::source).toList();
+        return files.stream().map(InputFiles::one).toList();
     }
 }
