@@ -3,6 +3,8 @@ package io.sunder.histories.history.write;
 import java.io.IOException;
 import java.io.Writer;
 import java.math.BigDecimal;
+import java.util.function.IntConsumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -26,10 +28,15 @@ public final class EdnWriter {
         PARTITIONS
     }
 
-    private final Writer out;
+    private final Writer target;
 
-    public EdnWriter(Writer out) {
-        this.out = out;
+    /** The current row. A writer's lock and encoder would cost more for each token than all other work. */
+    private final StringBuilder out = new StringBuilder();
+
+    private final Matcher keywords = KEYWORD.matcher("");
+
+    public EdnWriter(Writer target) {
+        this.target = target;
     }
 
     /** Writes one row and a newline. The parser moves from the row's START_OBJECT to its END_OBJECT. */
@@ -37,10 +44,10 @@ public final class EdnWriter {
         Names valueNames = Names.PARTITIONS;
         String separator = "{";
         for (String name = row.nextName(); name != null; name = row.nextName()) {
-            out.write(separator);
+            out.append(separator);
             separator = ", ";
             name(name, Names.KEYWORDS);
-            out.write(' ');
+            out.append(' ');
             JsonToken token = row.nextToken();
             boolean keyword = token == JsonToken.VALUE_STRING
                     && (name.equals("type") || name.equals("f") || name.equals("process"));
@@ -53,7 +60,9 @@ public final class EdnWriter {
                 value(row, name.equals("value") ? valueNames : Names.KEYWORDS);
             }
         }
-        out.write(separator.equals("{") ? "{}\n" : "}\n");
+        out.append(separator.equals("{") ? "{}\n" : "}\n");
+        target.write(out.toString());
+        out.setLength(0);
     }
 
     /** Returns the name of a partition in the form that it has as a key of a poll. */
@@ -62,7 +71,7 @@ public final class EdnWriter {
     }
 
     /** Writes an element of an event's value. If it is a micro-operation, its name becomes a keyword. */
-    private void microOperation(JsonParser row) throws IOException {
+    private void microOperation(JsonParser row) {
         if (row.currentToken() != JsonToken.START_ARRAY) {
             value(row, Names.KEYWORDS);
             return;
@@ -77,91 +86,87 @@ public final class EdnWriter {
     }
 
     /** The parser's nesting limit bounds the recursion. */
-    private void value(JsonParser row, Names names) throws IOException {
+    private void value(JsonParser row, Names names) {
         switch (row.currentToken()) {
             case START_OBJECT -> object(row, names);
             case START_ARRAY -> array(row, index -> value(row, names));
             case VALUE_STRING -> string(row.getString());
             case VALUE_NUMBER_INT -> integer(row);
             case VALUE_NUMBER_FLOAT -> decimal(row.getDecimalValue());
-            case VALUE_NULL -> out.write("nil");
-            default -> out.write(row.getString()); // true, false
+            case VALUE_NULL -> out.append("nil");
+            default -> out.append(row.getString()); // true, false
         }
     }
 
-    private void object(JsonParser row, Names names) throws IOException {
+    private void object(JsonParser row, Names names) {
         String separator = "{";
         for (String name = row.nextName(); name != null; name = row.nextName()) {
-            out.write(separator);
+            out.append(separator);
             separator = ", ";
             name(name, names);
-            out.write(' ');
+            out.append(' ');
             row.nextToken();
             value(row, names);
         }
-        out.write(separator.equals("{") ? "{}" : "}");
+        out.append(separator.equals("{") ? "{}" : "}");
     }
 
-    private interface ElementWriter {
-        void write(int index) throws IOException;
-    }
-
-    private void array(JsonParser row, ElementWriter element) throws IOException {
-        out.write('[');
+    private void array(JsonParser row, IntConsumer element) {
+        out.append('[');
         for (int index = 0; row.nextToken() != JsonToken.END_ARRAY; index++) {
             if (index > 0) {
-                out.write(' ');
+                out.append(' ');
             }
-            element.write(index);
+            element.accept(index);
         }
-        out.write(']');
+        out.append(']');
     }
 
-    private void integer(JsonParser row) throws IOException {
+    private void integer(JsonParser row) {
         boolean big = row.getNumberType() == JsonParser.NumberType.BIG_INTEGER;
-        out.write(big ? row.getBigIntegerValue() + "N" : Long.toString(row.getLongValue()));
+        out.append(big ? row.getBigIntegerValue() + "N" : Long.toString(row.getLongValue()));
     }
 
     /** Writes a double if that is exact, because other tools expect doubles, and a BigDecimal otherwise. */
-    private void decimal(BigDecimal number) throws IOException {
+    private void decimal(BigDecimal number) {
         double rounded = number.doubleValue();
         boolean exact = Double.isFinite(rounded)
                 && new BigDecimal(Double.toString(rounded)).toString().equals(number.toString());
-        out.write(exact ? Double.toString(rounded) : number + "M");
+        out.append(exact ? Double.toString(rounded) : number + "M");
     }
 
-    private void name(String name, Names names) throws IOException {
+    private void name(String name, Names names) {
         if (names == Names.KEYWORDS) {
             keyword(name);
         } else if (INTEGER.matcher(name).matches()) {
-            out.write(name);
+            out.append(name);
         } else {
             string(name);
         }
     }
 
-    private void keyword(String keyword) throws IOException {
-        if (KEYWORD.matcher(keyword).matches()) {
-            out.write(':');
-            out.write(keyword);
+    private void keyword(String keyword) {
+        if (keywords.reset(keyword).matches()) {
+            out.append(':');
+            out.append(keyword);
         } else {
             string(keyword);
         }
     }
 
-    private void string(String text) throws IOException {
-        out.write('"');
+    private void string(String text) {
+        out.append('"');
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == '"' || c == '\\') {
-                out.write('\\');
-                out.write(c);
+                out.append('\\');
+                out.append(c);
             } else if (c < ' ' || Character.isSurrogate(c) || c == 0x7F) {
-                out.write(String.format("\\u%04x", (int) c));
+                out.append(String.format("\\u%04x", (int) c));
             } else {
-                out.write(c);
+                out.append(c);
             }
         }
-        out.write('"');
+        out.append('"');
     }
 }
