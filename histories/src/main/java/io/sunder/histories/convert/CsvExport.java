@@ -1,19 +1,21 @@
 package io.sunder.histories.convert;
 
-import static io.sunder.histories.convert.merge.ImportedEvents.NODES;
+import static io.sunder.histories.convert.CsvOperation.NONE;
 
+import io.sunder.histories.convert.CsvOperation.Line;
 import io.sunder.histories.convert.merge.RowWriter;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.read.Event;
-import io.sunder.histories.history.read.EventParser;
 import io.sunder.histories.history.read.HistoryReader;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.history.read.OpenOperation;
-import io.sunder.histories.history.read.PartitionIds;
 import io.sunder.histories.history.read.Rows;
-import io.sunder.histories.history.read.ValueIds;
+import io.sunder.histories.history.write.CsvTable;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.Writer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,65 +23,62 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
 import tools.jackson.core.JsonParser;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes a history as CSV, with one line per record that was sent or read, in order of completion. Sends that never
  * completed come last, as {@code info}. Everything else is in the column {@code details}, so that {@link CsvImport} can
  * restore the history: the first line of an operation has the fields in which its events differ from what its lines
- * imply, and the header and each event without records have a line of their own.
+ * imply, and the header and each event without records have a line of their own. So a text that {@link CsvTable#cell}
+ * has changed is in the details too.
  */
 final class CsvExport implements Rows.Handler {
-    private static final ObjectReader TREES =
-            Rows.MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final int COLUMNS_OF_RECORDS = 10;
 
-    private final RowWriter out;
-    private final PartitionIds partitions = new PartitionIds();
-    private final ValueIds values = new ValueIds();
-    private final EventParser parser = new EventParser(Rows.MAPPER, partitions, values);
+    private final CsvTable out;
+    private final StringWriter text = new StringWriter();
+    private final RowWriter asText = new RowWriter(text);
+    private final EventLines events = new EventLines();
     private final HistoryReader.OpenOperations operations = new HistoryReader.OpenOperations();
-    private final Event event = new Event();
-    private final Map<Long, ObjectNode> invocations = new HashMap<>();
+    private final Map<Long, String> invocations = new HashMap<>();
 
-    private CsvExport(RowWriter out) {
+    private CsvExport(CsvTable out) {
         this.out = out;
     }
 
     /** Exports a history, and returns the evidence that it is truncated, if any. */
-    static Optional<String> export(HistorySource source, RowWriter out) {
-        CsvExport export = new CsvExport(out);
-        out.write(CsvRow.COLUMNS + ",details\n");
+    static Optional<String> export(HistorySource source, Writer out) throws IOException {
+        CsvExport export = new CsvExport(new CsvTable(out, CsvOperation.COLUMNS));
         Optional<String> truncation = Rows.forEach(source, export);
         export.operations.open().stream()
                 .sorted(Comparator.comparingLong(OpenOperation::invokeIndex))
-                .forEach(operation -> export.write(operation, Optional.empty()));
+                .forEach(operation -> export.write(operation, new Event(), ""));
+        export.out.end();
         return truncation;
     }
 
     @Override
     public void row(JsonParser row, boolean first) {
-        ObjectNode json = (ObjectNode) TREES.readTree(row);
-        if (first && json.has("format")) {
-            requireValid(json);
-            out.write(CsvRow.of(CsvRow.HEADER, RowWriter.json(json)).text());
+        text.getBuffer().setLength(0);
+        asText.row(row);
+        String json = text.getBuffer().substring(0, text.getBuffer().length() - 1);
+        if (first && EventLines.tree(json).has("format")) {
+            requireValid(EventLines.tree(json));
+            writeDetails("header", json);
             return;
         }
-        try (JsonParser tokens = Rows.MAPPER.treeAsTokens(json)) {
-            tokens.nextToken();
-            parser.parse(tokens, event);
-        }
+        Event event = events.parse(json);
         OpenOperation operation = operations.accept(event);
         if (operation == null) {
-            writeEvent(json);
+            writeDetails("event", json);
         } else if (event.type() == EventType.INVOKE) {
             operation.noteSends(event);
             invocations.put(event.process(), json);
         } else {
-            write(operation, Optional.of(json));
+            write(operation, event, json);
         }
     }
 
@@ -91,75 +90,94 @@ final class CsvExport implements Rows.Handler {
         }
     }
 
-    private void writeEvent(ObjectNode json) {
-        out.write(CsvRow.of(CsvRow.EVENT, RowWriter.json(json)).text());
+    private void writeDetails(String operation, String json) {
+        out.verbatim(operation);
+        for (int i = 0; i < COLUMNS_OF_RECORDS; i++) {
+            out.verbatim("");
+        }
+        out.verbatim(json).endRow();
     }
 
-    /** Writes an operation. If it has a completion, that is the current event. */
-    private void write(OpenOperation operation, Optional<ObjectNode> completion) {
-        ObjectNode invocation = Objects.requireNonNull(invocations.remove(operation.process()));
-        List<CsvRow> rows = rows(operation, completion.isPresent());
-        if (rows.isEmpty()) {
-            writeEvent(invocation);
-            completion.ifPresent(this::writeEvent);
+    /** Writes an operation. If it never completed, the event is a blank one and {@code completion} is empty. */
+    private void write(OpenOperation open, Event event, String completion) {
+        String invocation = Objects.requireNonNull(invocations.remove(open.process()));
+        boolean completed = !completion.isEmpty();
+        List<Line> lines = lines(open, event);
+        if (lines.isEmpty()) {
+            writeDetails("event", invocation);
+            if (completed) {
+                writeDetails("event", completion);
+            }
             return;
         }
-        ObjectNode details = NODES.objectNode();
-        addDifference(details, "invoke", invocation, CsvRow.invocation(rows));
-        completion.ifPresent(json ->
-                addDifference(details, "complete", json, CsvRow.completion(rows).orElseThrow()));
-        if (!details.isEmpty()) {
-            rows.set(0, rows.get(0).withDetails(RowWriter.json(details)));
+        CsvOperation operation = new CsvOperation(
+                open.process(),
+                open.f(),
+                event.type().json(),
+                open.invokeIndex(),
+                completed ? event.index() : NONE,
+                open.invokeTime(),
+                completed ? event.time() : NONE,
+                lines);
+        StringJoiner details = new StringJoiner(",", "{", "}").setEmptyValue("");
+        difference(invocation, operation.invocation()).ifPresent(fields -> details.add("\"invoke\":" + fields));
+        if (completed) {
+            // Sorting the lines must not hide an anomaly in their order.
+            difference(completion, operation.goesBack() ? "{ }" : operation.completion())
+                    .ifPresent(fields -> details.add("\"complete\":" + fields));
         }
-        rows.forEach(row -> out.write(row.text()));
+        for (int i = 0; i < lines.size(); i++) {
+            write(operation, lines.get(i), i == 0 ? details.toString() : "");
+        }
     }
 
-    /** Compares the fields as text, because equal numbers may have different node types. */
-    private static void addDifference(ObjectNode details, String name, ObjectNode actual, ObjectNode implied) {
-        actual.forEachEntry((field, content) -> {
-            if (!implied.has(field) || !implied.get(field).toString().equals(content.toString())) {
-                details.withObjectProperty(name).set(field, content);
+    private void write(CsvOperation operation, Line line, String details) {
+        out.verbatim(line.read() ? "read" : "send").verbatim(line.partition()).verbatim(cell(line.offset()));
+        out.verbatim(line.value()).verbatim(operation.outcome()).number(operation.process());
+        out.verbatim(operation.f()).number(operation.invokeIndex()).verbatim(cell(operation.completeIndex()));
+        out.number(operation.invokeNanos()).verbatim(cell(operation.completeNanos()));
+        out.verbatim(details).endRow();
+    }
+
+    private static String cell(long number) {
+        return number == NONE ? "" : Long.toString(number);
+    }
+
+    /** Returns the fields of an event that the implied one lacks. Most events only have further fields at their end. */
+    private static Optional<String> difference(String actual, String implied) {
+        int end = implied.length() - 1;
+        if (actual.regionMatches(0, implied, 0, end)) {
+            return actual.length() == implied.length()
+                    ? Optional.empty()
+                    : Optional.of("{" + actual.substring(end + 1));
+        }
+        ObjectNode fields = EventLines.tree(actual);
+        EventLines.tree(implied).forEachEntry((field, content) -> {
+            if (RowWriter.json(content).equals(fields.has(field) ? RowWriter.json(fields.get(field)) : "")) {
+                fields.remove(field);
             }
         });
+        return fields.isEmpty() ? Optional.empty() : Optional.of(RowWriter.json(fields));
     }
 
-    private List<CsvRow> rows(OpenOperation operation, boolean completed) {
-        List<CsvRow> rows = new ArrayList<>();
-        for (int i = 0; i < operation.notes(); i++) {
-            int partition = operation.partition(i);
-            long value = operation.mark(i);
-            long offset = completed ? offsetOf(i, partition, value) : Event.UNKNOWN_OFFSET;
-            rows.add(row(CsvRow.SEND, partition, offset, value, operation, completed));
+    private List<Line> lines(OpenOperation open, Event event) {
+        List<Line> lines = new ArrayList<>();
+        for (int i = 0; i < open.notes(); i++) {
+            lines.add(line(false, open.partition(i), open.offsetOfSend(i, event), open.mark(i)));
         }
-        for (int group = 0; completed && event.type() == EventType.OK && group < event.groups(); group++) {
-            int partition = event.groupPartition(group);
+        for (int group = 0; event.type() == EventType.OK && group < event.groups(); group++) {
             for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
-                rows.add(row(CsvRow.READ, partition, event.recordOffset(i), event.recordValue(i), operation, true));
+                lines.add(line(true, event.groupPartition(group), event.recordOffset(i), event.recordValue(i)));
             }
         }
-        return rows;
+        return lines;
     }
 
-    private long offsetOf(int send, int partition, long value) {
-        boolean inOrder =
-                send < event.sends() && event.sendPartition(send) == partition && event.sendValue(send) == value;
-        return inOrder ? event.sendOffset(send) : event.offsetOfSent(partition, value);
-    }
-
-    private CsvRow row(
-            String direction, int partition, long offset, long value, OpenOperation operation, boolean completed) {
-        return new CsvRow(
-                direction,
-                partitions.name(partition),
-                offset == Event.UNKNOWN_OFFSET ? "" : Long.toString(offset),
-                values.text(value),
-                (completed ? event.type() : EventType.INFO).json(),
-                Long.toString(operation.process()),
-                operation.f(),
-                Long.toString(operation.invokeIndex()),
-                completed ? Long.toString(event.index()) : "",
-                Long.toString(operation.invokeTime()),
-                completed ? Long.toString(event.time()) : "",
-                "");
+    private Line line(boolean read, int partition, long offset, long value) {
+        return new Line(
+                read,
+                CsvTable.cell(events.partitions.name(partition)),
+                offset,
+                CsvTable.cell(events.values.text(value)));
     }
 }

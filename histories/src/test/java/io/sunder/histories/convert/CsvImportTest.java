@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The CSV of an export can be imported, with or without its details. */
 class CsvImportTest {
-    private static final String SENDS = CsvRow.COLUMNS + """
+    private static final String SENDS = CsvOperation.COLUMNS.replace(",details", "") + """
 
             send,q-0,0,10,ok,1,send,0,1,0,1
             send,q-0,1,11,ok,1,send,2,3,2,3

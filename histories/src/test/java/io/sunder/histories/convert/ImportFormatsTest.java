@@ -25,7 +25,9 @@ class ImportFormatsTest {
             "jepsen",
             List.of("{:index 0, :time 0, :type :invoke, :process 0, :f :send, :value [[:send 1 10]]}\n", "{:a 1}\n"),
             "csv",
-            List.of(CsvRow.COLUMNS + "\nsend,t-0,0,5,ok,1,send,0,1,0,0\n", "send,t-0,one,6,ok,1,send,2,3,0,0\n"),
+            List.of(
+                    CsvOperation.COLUMNS.replace(",details", "") + "\nsend,t-0,0,5,ok,1,send,0,1,0,0\n",
+                    "send,t-0,one,6,ok,1,send,2,3,0,0\n"),
             "kafka-verifiable",
             List.of(
                     "[main] INFO a line of logging\n{\"timestamp\":1,\"name\":\"producer_send_success\",\"key\":null,"

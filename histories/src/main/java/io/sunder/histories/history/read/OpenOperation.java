@@ -104,6 +104,14 @@ public final class OpenOperation {
         }
     }
 
+    /** Returns the offset that a completion gives for a {@linkplain #noteSends send}, or an unknown one. */
+    public long offsetOfSend(int note, Event completion) {
+        boolean inOrder = note < completion.sends()
+                && completion.sendPartition(note) == partitions[note]
+                && completion.sendValue(note) == marks[note];
+        return inOrder ? completion.sendOffset(note) : completion.offsetOfSent(partitions[note], marks[note]);
+    }
+
     public int notes() {
         return notes;
     }
