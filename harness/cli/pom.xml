@@ -110,6 +110,23 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- DuckDB is a download of 80 MB, which the first tier does not need. -->
+    <profile>
+      <id>later-tiers</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.duckdb</groupId>
+          <artifactId>duckdb_jdbc</artifactId>
+          <version>2.0.0.1</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 
   <build>

@@ -103,14 +103,19 @@ public record Explanation(
         if (!timeline.isEmpty()) {
             String events = Plurals.counted(verdict.events(), "event");
             line(text.append('\n'), "Timeline (selected from the " + events + " of " + verdict.history() + ")");
-            text.append("       time     event\n");
-        }
-        for (TimelineEntry entry : timeline) {
-            line(text, String.format(Locale.ROOT, "%9.3f s  %8d  %s", entry.time() / 1e9, entry.event(), entry.text()));
+            timeline(text, timeline);
         }
         messages.ifPresent(list -> text.append('\n')
                 .append(withMessages ? list.toText() : "--verbose also lists the messages between the nodes.\n"));
         return text.toString();
+    }
+
+    /** Appends a table of entries. */
+    static void timeline(StringBuilder text, List<TimelineEntry> entries) {
+        text.append("       time     event\n");
+        for (TimelineEntry entry : entries) {
+            line(text, String.format(Locale.ROOT, "%9.3f s  %8d  %s", entry.time() / 1e9, entry.event(), entry.text()));
+        }
     }
 
     private String headline() {
@@ -174,7 +179,7 @@ public record Explanation(
         return node.toString();
     }
 
-    private static void entries(ArrayNode array, List<TimelineEntry> entries) {
+    static void entries(ArrayNode array, List<TimelineEntry> entries) {
         for (TimelineEntry entry : entries) {
             array.addObject()
                     .put("event", entry.event())

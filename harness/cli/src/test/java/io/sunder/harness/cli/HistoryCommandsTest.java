@@ -199,6 +199,12 @@ class HistoryCommandsTest {
         "import /dev/null -o b, expected a history in EDN or JSON Lines",
         "export a --trace, no trace: there is no trace file",
         "export a --trace --format csv, only as jsonl",
+        "export a --table records -o b.jsonl, only as csv",
+        "export a --table fetches, no trace: there is no trace file",
+        "export a --require order, only to --table",
+        "explain a --from 1s, need --client",
+        "explain a --client c --from 2s --to 1s, must not be later",
+        "explain a --client c --event 1, cannot be combined",
         "export a --format xml, xml",
         "export nowhere.jsonl --format csv, there is no such file",
     })
@@ -237,6 +243,15 @@ class HistoryCommandsTest {
         ImportFormats.ALL.forEach(format -> assertTrue(
                 help.replaceAll("\\s+", " ").contains("- " + format.description()),
                 () -> format.name() + " in " + help));
+    }
+
+    @Test
+    void listsTheLostRecordsOfPlainLists() throws IOException {
+        String sent = file("sent.txt", "5\n7\n");
+        String received = file("received.txt", "7\n");
+        Ended table = sunder("export", "--table", "records", "--acknowledged", sent, "--read-back", received);
+        assertEquals(ExitCode.VALID, table.exitCode, table::err);
+        assertTrue(table.out.contains("\ntopic-0,-1,5,lost,") && table.out.contains("\ntopic-0,-1,7,kept,"), table.out);
     }
 
     @Test

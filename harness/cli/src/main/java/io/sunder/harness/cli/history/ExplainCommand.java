@@ -7,6 +7,7 @@ import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.histories.check.TraceBinding;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.explain.ClientTimeline;
 import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explainer.NoSuchRecordException;
 import io.sunder.histories.explain.Explainer.Query;
@@ -15,10 +16,12 @@ import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.trace.TraceFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +33,7 @@ import picocli.CommandLine.Parameters;
         name = "explain",
         subcommands = {DumpCommand.class, SliceCommand.class},
         description = {
-            "Shows the events and messages behind an anomaly or a record.",
+            "Shows the events and messages behind an anomaly or a record, or what a client did.",
             "By default it explains the first violation, or else the allowed loss. It tells the story in a few lines, and then lists the events of the record with the faults and elections.",
             ""
         },
@@ -42,10 +45,11 @@ import picocli.CommandLine.Parameters;
             "  sunder explain latest --partition orders-0 --anomaly lost-write:2",
             "  sunder explain latest --message 5210 --messages 40",
             "  sunder explain latest --partition orders-0 --offset 1009",
+            "  sunder explain latest --client consumer-3 --from 10s --to 12s",
             "  sunder explain history.jsonl --value 317",
             "  sunder explain history.jsonl --event 4711 --json",
             "",
-            "Exit code: 0 for any verdict; 254 if there is no such anomaly or record, or the file is unreadable."
+            "Exit code: 0 for any verdict; 254 if there is no such anomaly, record or client, or the file is unreadable."
         })
 public final class ExplainCommand implements Callable<Integer> {
     private static final int MAX_MESSAGES = 100_000;
@@ -83,6 +87,18 @@ public final class ExplainCommand implements Callable<Integer> {
             description = "The first finding of a guarantee or an anomaly, or the I-th; violations come first.")
     private Optional<String> anomaly = Optional.empty();
 
+    @Option(
+            names = "--client",
+            paramLabel = "NAME",
+            description = "List the operations of a client, such as consumer-3.")
+    private Optional<String> client = Optional.empty();
+
+    @Option(names = "--from", paramLabel = "TIME", description = "With --client: the start of a span, such as 10s.")
+    private Optional<Duration> from = Optional.empty();
+
+    @Option(names = "--to", paramLabel = "TIME", description = "With --client: the end of a span, such as 1m30s.")
+    private Optional<Duration> to = Optional.empty();
+
     @Option(names = "--message", paramLabel = "N", description = "The sequence number of an entry of the trace.")
     private Optional<Long> message = Optional.empty();
 
@@ -109,6 +125,11 @@ public final class ExplainCommand implements Callable<Integer> {
                 && selectsFinding(names.get(0))) {
             anomaly = Optional.of(names.remove(0));
         }
+        if (client.isPresent()) {
+            return explainClient(client.get());
+        } else if (from.isPresent() || to.isPresent()) {
+            throw new UsageException("--from and --to need --client");
+        }
         Query query = UsageException.wrapInvalid(this::query);
         HistorySource history = inputs.resolveOne(names).inFile();
         try {
@@ -128,6 +149,25 @@ public final class ExplainCommand implements Callable<Integer> {
             System.err.println("sunder: " + e.getMessage());
             return ExitCode.USAGE;
         }
+    }
+
+    private int explainClient(String name) {
+        if (Stream.of(anomaly, partition, offset, value, event, message, messageCount)
+                .anyMatch(Optional::isPresent)) {
+            throw new UsageException("--client cannot be combined with an option that selects a record or messages");
+        }
+        long fromNanos = from.map(TimeUnit.NANOSECONDS::convert).orElse(0L);
+        long toNanos = to.map(TimeUnit.NANOSECONDS::convert).orElse(Long.MAX_VALUE);
+        if (fromNanos > toNanos) {
+            throw new UsageException("--from must not be later than --to");
+        }
+        ClientTimeline timeline = new ClientTimeline(inputs.resolveOne(names).inFile(), name, fromNanos, toNanos);
+        if (json) {
+            System.out.println(timeline.toJson());
+        } else {
+            print(timeline.toText());
+        }
+        return ExitCode.VALID;
     }
 
     private int messages() {

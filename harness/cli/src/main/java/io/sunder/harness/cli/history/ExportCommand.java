@@ -2,19 +2,28 @@ package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.SharedOptions;
-import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.error.UsageException;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.convert.FileKind;
 import io.sunder.histories.convert.HistoryExport;
 import io.sunder.histories.convert.HistoryExport.ExportFormat;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.table.ClientOperations;
+import io.sunder.histories.table.FetchTable;
+import io.sunder.histories.table.RecordTable;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.Printable;
-import java.nio.file.Path;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.commons.io.function.IOConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,25 +33,51 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Exports a history as JSON Lines, EDN or CSV, or its trace.",
-            "The formats are jsonl (decompressed), edn (Jepsen's format) and csv (one line per record that was sent or read).",
+            "Exports a history as JSON Lines, EDN or CSV, its trace, or a table for analysis.",
+            "The formats are jsonl (decompressed), edn (Jepsen's format) and csv (one line per record that was sent or read). Each can be imported again.",
             ""
         },
         footer = {
             "",
             "Examples:",
-            "  sunder export latest -o records.csv",
+            "  sunder export latest --table records -o records.csv",
+            "  sunder export producer.log consumer.log --table records | grep ,lost,",
             "  sunder export history.jsonl --format edn | less",
             "  sunder export latest --trace -o trace.jsonl",
             "",
-            "Every format of a history can be imported again. docs/reference/histories.md lists the columns of csv."
+            "docs/reference/tables.md lists the columns of the tables, and docs/reference/histories.md those of csv."
         })
 public final class ExportCommand implements Runnable {
-    @Parameters(paramLabel = "HISTORY", description = "A history file, or a run such as latest; - is standard input.")
-    private String history = "-";
+    private static final Pattern OTHER_FORMAT = Pattern.compile("(?i).*\\.(jsonl?|edn|parquet|xlsx?)(\\.gz|\\.zst)?");
+
+    /** The tables for analysis. */
+    enum Table {
+        RECORDS,
+        OPERATIONS,
+        FETCHES;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "HISTORY",
+            description = "A history file, a run such as latest, or anything else that 'sunder check' reads"
+                    + " (default: standard input).")
+    private List<String> names = new ArrayList<>();
 
     @Mixin
-    private StoreOption store = new StoreOption();
+    private HistoryInputs inputs = new HistoryInputs();
+
+    @Option(
+            names = "--table",
+            paramLabel = "TABLE",
+            description = "Write a flat table as CSV: records (each with its fate, such as lost), operations, or the"
+                    + " trace's fetches.")
+    private Optional<Table> table = Optional.empty();
 
     @Option(
             names = "--format",
@@ -59,34 +94,87 @@ public final class ExportCommand implements Runnable {
 
     @Override
     public void run() {
-        Path input = store.history(history);
+        ExportFormat format = format();
+        HistoryInput input =
+                inputs.resolveOne(names.isEmpty() && inputs.lists.all().isEmpty() ? List.of("-") : names);
         OutputFile.requireReplaceable(
-                output.file, List.of(input), trace ? Set.of() : Set.of(FileKind.HISTORY, FileKind.CSV));
-        HistorySource source = StoreOption.source(input);
-        ExportFormat format = requestedFormat.orElseGet(() -> ExportFormat.of(output.file));
-        if (trace) {
-            exportTrace(source, format);
+                output.file,
+                input.files(),
+                trace || table.isPresent() ? Set.of() : Set.of(FileKind.HISTORY, FileKind.CSV));
+        if (table.isPresent()) {
+            exportTable(table.get(), input);
             return;
         }
-        OutputFile.write(
-                output.file,
-                out -> HistoryExport.export(source, format, out)
-                        .ifPresent(
-                                reason -> System.err.println("sunder: warning: the history is truncated: " + reason)));
+        HistorySource source = input.source().get();
+        if (!source.requirements().equals(Requirements.DEFAULT)) {
+            throw new UsageException("an export copies a history with its own contract and requirements;"
+                    + " others apply only to --table");
+        } else if (trace) {
+            OutputFile.write(output.file, trace(source)::export);
+        } else {
+            OutputFile.write(
+                    output.file,
+                    out -> HistoryExport.export(source, format, out).ifPresent(ExportCommand::warnTruncated));
+        }
     }
 
-    private void exportTrace(HistorySource source, ExportFormat format) {
-        if (format != ExportFormat.JSONL) {
-            throw new UsageException("a trace can be exported only as jsonl, not as " + format);
+    private ExportFormat format() {
+        ExportFormat format = requestedFormat.orElseGet(() -> ExportFormat.of(output.file));
+        if (trace && (format != ExportFormat.JSONL || table.isPresent())) {
+            throw new UsageException(
+                    "a trace can be exported only as jsonl; for CSV, use --table fetches without --trace");
         }
+        boolean named = requestedFormat.isPresent()
+                || OTHER_FORMAT.matcher(output.file.toString()).matches();
+        if (table.isPresent() && named && format != ExportFormat.CSV) {
+            throw new UsageException("a table can be exported only as csv");
+        }
+        return format;
+    }
+
+    private void exportTable(Table chosen, HistoryInput input) {
+        HistorySource source = input.inFile();
+        IOConsumer<Writer> content = switch (chosen) {
+            case RECORDS -> out -> RecordTable.write(source, recordsOf(source), out);
+            case OPERATIONS -> out -> ClientOperations.write(source, index(source), out);
+            case FETCHES -> out -> FetchTable.write(trace(source), out);
+        };
+        OutputFile.write(output.file, out -> {
+            try {
+                content.accept(out);
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+        });
+    }
+
+    private static HistoryIndex recordsOf(HistorySource source) {
+        HistoryIndex history = index(source);
+        if (history.externalLogs().start().isPresent()) {
+            System.err.println("sunder: note: the writes of your own clients have no rows, since only the trace shows"
+                    + " them; the verdict counts them too");
+        }
+        return history;
+    }
+
+    private static HistoryIndex index(HistorySource source) {
+        HistoryIndex history = HistoryIndex.of(source);
+        history.summary().truncation().ifPresent(ExportCommand::warnTruncated);
+        return history;
+    }
+
+    private static void warnTruncated(String reason) {
+        System.err.println("sunder: warning: the history is truncated: " + reason);
+    }
+
+    private static TraceFile trace(HistorySource source) {
         TraceFile file = TraceFile.of(source);
         TraceSummary summary = file.summary();
         if (summary.status() == TraceSummary.Status.ABSENT) {
             throw new UsageException(source.where() + " has " + Printable.line(summary.describe()));
-        }
-        OutputFile.write(output.file, file::export);
-        if (summary.status() == TraceSummary.Status.TRUNCATED) {
+        } else if (summary.status() == TraceSummary.Status.TRUNCATED) {
             System.err.println("sunder: warning: the trace is truncated: " + Printable.line(summary.describe()));
         }
+        return file;
     }
 }
