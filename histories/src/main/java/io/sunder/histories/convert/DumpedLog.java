@@ -47,9 +47,7 @@ final class DumpedLog extends ClientLog {
                 && lines.stream()
                         .anyMatch(line -> DumpedSegment.START.matcher(line).matches()
                                 || OTHER_FILE.matcher(line).matches());
-        return hasHeader
-                || lines.stream()
-                        .anyMatch(line -> DumpedSegment.BATCH.matcher(line).matches());
+        return hasHeader || lines.stream().anyMatch(BatchLine::matches);
     }
 
     @Override
@@ -75,7 +73,7 @@ final class DumpedLog extends ClientLog {
         public Optional<Entry> read(String line) {
             String text = line.stripLeading();
             if (!begun
-                    && (DumpedSegment.BATCH.matcher(text).matches()
+                    && (BatchLine.matches(text)
                             || DumpedSegment.START.matcher(text.strip()).matches())) {
                 begun = true;
                 segment = Optional.of(new DumpedSegment("", EXCERPT));

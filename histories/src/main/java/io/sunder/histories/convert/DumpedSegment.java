@@ -17,20 +17,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses the lines that {@code kafka-dump-log} prints for one segment file. */
 final class DumpedSegment {
     static final Pattern START = Pattern.compile("(?:Log s|S)tarting offset: (\\d+)");
-    static final Pattern BATCH = Pattern.compile("baseOffset: (?<first>\\d+) lastOffset: (?<last>\\d+)"
-            + " count: (?<count>\\d+) baseSequence: (?<sequence>-?\\d+) .*?producerId: (?<producer>-?\\d+)"
-            + " producerEpoch: (?<producerEpoch>-?\\d+) partitionLeaderEpoch: (?<epoch>-?\\d+)"
-            + " isTransactional: (?<transactional>true|false) isControl: (?<control>true|false)"
-            + "(?<horizon> deleteHorizonMs: OptionalLong\\[)?.*? (?:CreateTime|LogAppendTime|NoTimestampType): (?<time>-?\\d+)"
-            + "(?: size: \\d+ magic: (?<magic>-?\\d+))? .*?crc: (?<crc>\\d+) isvalid: (?<valid>true|false).*");
-
     /** The tool takes a batch whose header has been zeroed for one of the message format v0. */
     private static final Pattern UNREADABLE_BATCH =
             Pattern.compile("offset: -?\\d+ position: \\d+ .* magic: [01] .* isvalid: false\\s*");
@@ -100,7 +92,7 @@ final class DumpedSegment {
     static boolean isWhole(String text) {
         Matcher line = RECORD.matcher(text);
         if (!line.matches()) {
-            return BATCH.matcher(text).matches();
+            return BatchLine.matches(text);
         }
         String payload = line.group("payload");
         return line.group("marker") != null || (payload != null && !isInexact(payload, line.group("size")));
@@ -108,13 +100,17 @@ final class DumpedSegment {
 
     /** Returns whether the line describes the segment. */
     boolean read(String text) {
-        Matcher start = START.matcher(text.stripTrailing());
-        Matcher next = BATCH.matcher(text);
-        if (start.matches() && startOffset.isEmpty()) {
+        if (!inUnreadableBatch && batch.isPresent() && text.startsWith("| offset: ")) {
+            record(text, batch.get());
+            return true;
+        }
+        Optional<BatchLine> next = BatchLine.parse(text);
+        Matcher start = START.matcher(next.isPresent() ? "" : text.stripTrailing());
+        if (next.isPresent()) {
+            batch(next.get());
+        } else if (start.matches() && startOffset.isEmpty()) {
             endOffset = Long.parseLong(start.group(1));
             startOffset = OptionalLong.of(endOffset);
-        } else if (next.matches()) {
-            batch(next);
         } else if (FAILURE.matcher(text).matches()) {
             String alarm = "the dump of " + partition + " stops at offset " + endOffset + " with '" + text + "'";
             if (payloadMayContinue) {
@@ -150,11 +146,11 @@ final class DumpedSegment {
         }
     }
 
-    private void batch(Matcher line) {
+    private void batch(BatchLine line) {
         inUnreadableBatch = false;
         payloadMayContinue = false;
         possibleFailure = Optional.empty();
-        LogBatch next = header(line);
+        LogBatch next = line.header();
         if (shortBatch.isEmpty()) {
             shortBatch = batch.filter(previous -> printedInBatch < previous.records());
         }
@@ -166,18 +162,17 @@ final class DumpedSegment {
         if (next.leaderEpoch() >= 0 && next.lastOffset() >= endOffset) {
             DumpedReplica.addIfNew(epochs, new Epoch(next.leaderEpoch(), Math.max(endOffset, next.firstOffset())));
         }
-        if (line.group("valid").equals("false")) {
+        if (!line.valid()) {
             alarms.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'crc: "
-                    + line.group("crc") + " isvalid: false'");
+                    + line.checksum() + " isvalid: false'");
         }
         // The checksum covers neither the leader epoch nor the magic byte.
         if (next.leaderEpoch() < -1) {
             alarms.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'partitionLeaderEpoch: "
                     + next.leaderEpoch() + "', which is no leader epoch");
         }
-        String magic = line.group("magic");
-        if (magic != null && !magic.equals("2")) {
-            alarms.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'magic: " + magic
+        if (line.magic() != BatchLine.CURRENT_MAGIC) {
+            alarms.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'magic: " + line.magic()
                     + "', which is no message format of Kafka");
         }
         keptFromOffset = endOffset;
@@ -185,29 +180,6 @@ final class DumpedSegment {
         batches.add(next);
         batch = Optional.of(next);
         printedInBatch = 0;
-    }
-
-    private static LogBatch header(Matcher line) {
-        ToLongFunction<String> number = group -> Long.parseLong(line.group(group));
-        long offsets = number.applyAsLong("last") - number.applyAsLong("first") + 1;
-        if (offsets < 1 || offsets > Integer.MAX_VALUE) {
-            throw new MalformedEventException(
-                    "a batch cannot span the offsets " + line.group("first") + " to " + line.group("last"));
-        }
-        boolean rewritten = line.group("horizon") != null || number.applyAsLong("count") < offsets;
-        LogBatch.Type ofRecords =
-                line.group("transactional").equals("true") ? LogBatch.Type.TRANSACTIONAL : LogBatch.Type.DATA;
-        return new LogBatch(
-                number.applyAsLong("first"),
-                number.applyAsLong("last"),
-                number.applyAsLong("epoch"),
-                number.applyAsLong("count"),
-                number.applyAsLong("producer"),
-                number.applyAsLong("producerEpoch"),
-                number.applyAsLong("sequence"),
-                number.applyAsLong("time"),
-                rewritten ? LogBatch.REWRITTEN : number.applyAsLong("crc"),
-                line.group("control").equals("true") ? LogBatch.Type.CONTROL : ofRecords);
     }
 
     private void record(String text, LogBatch in) {
@@ -240,8 +212,7 @@ final class DumpedSegment {
         boolean tombstone = line.group("size").equals("-1");
         boolean keyMayContinue =
                 key != null && payload == null && (!tombstone || isInexact(key, line.group("keySize")));
-        String recordKey =
-                key == null || keyMayContinue || UNDECODABLE.matcher(key).find() ? "" : key;
+        String recordKey = key == null || keyMayContinue || isUndecodable(key) ? "" : key;
         payloadMayContinue = keyMayContinue || (payload != null && isInexact(payload, line.group("size")));
         if (tombstone) {
             return new DumpedRecord(offset, ValueIds.tombstone(offset), Content.PAYLOAD, recordKey);
@@ -257,8 +228,12 @@ final class DumpedSegment {
     }
 
     private static boolean isInexact(String printed, String size) {
-        return UNDECODABLE.matcher(printed).find()
-                || printed.getBytes(StandardCharsets.UTF_8).length < Long.parseLong(size);
+        return isUndecodable(printed) || printed.getBytes(StandardCharsets.UTF_8).length < Long.parseLong(size);
+    }
+
+    private static boolean isUndecodable(String printed) {
+        return (printed.indexOf('\0') >= 0 || printed.indexOf('\uFFFD') >= 0)
+                && UNDECODABLE.matcher(printed).find();
     }
 
     private static String checksum(LogBatch batch, long offset) {

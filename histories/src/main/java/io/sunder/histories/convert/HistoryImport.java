@@ -5,6 +5,7 @@ import io.sunder.histories.convert.merge.RowWriter;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.read.HistorySource;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -22,6 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
  * information is filled in conservatively, so that it can never cause an anomaly to be reported.
  */
 public final class HistoryImport {
+    private static final int BUFFER_CHARACTERS = 1 << 16;
+
     private final ObjectNode contractOverrides;
     private final RowWriter out;
     private final List<Path> copies = new ArrayList<>();
@@ -69,14 +72,17 @@ public final class HistoryImport {
      *
      * @param contractOverrides contract fields to check the history against; other fields come from the source or
      *     default to the strictest value
-     * @param out receives JSON Lines; neither flushed nor closed
+     * @param out receives JSON Lines; it is not closed
      * @throws HistoryException if a source is missing, unreadable or malformed, or cannot be imported
      * @throws IOException if writing fails
      */
     public static ImportResult run(Sources sources, ObjectNode contractOverrides, Writer out) throws IOException {
-        HistoryImport run = new HistoryImport(contractOverrides, new RowWriter(out));
+        Writer buffered = new BufferedWriter(out, BUFFER_CHARACTERS);
+        HistoryImport run = new HistoryImport(contractOverrides, new RowWriter(buffered));
         try {
-            return run.run(sources);
+            ImportResult result = run.run(sources);
+            buffered.flush();
+            return result;
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } finally {

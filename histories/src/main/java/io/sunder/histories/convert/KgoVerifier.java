@@ -34,8 +34,8 @@ final class KgoVerifier extends ClientLog {
     private static final Pattern BAD_READ =
             Pattern.compile("Bad read at offset (\\d+) on partition .*/(\\d+)\\. +Expect '(.*?)', found '(.*)'.*");
     /** The checks that the tool logs below the level fatal: those of older versions, its counter, and its client's. */
-    private static final Pattern ALARM = Pattern.compile(
-            "(?:Bad read|Out of order) .*|.* lost records; .*" + "|Validator status: .*\"invalid_reads\\\\?\":[1-9].*");
+    private static final Pattern ALARM =
+            Pattern.compile("(?:Bad read|Out of order) .*|Validator status: .*\"invalid_reads\\\\?\":[1-9].*");
 
     private static final Set<String> FATAL_LEVELS = Set.of("fatal", "panic");
     private static final String CONSUMER = "consumer";
@@ -89,13 +89,17 @@ final class KgoVerifier extends ClientLog {
             setTime(line.group(1));
             String message = line.group(3) == null ? line.group(4) : line.group(3);
             Optional<Entry> entry = producer(message).or(() -> badRead(message)).or(() -> consumer(message));
-            if (!FATAL_LEVELS.contains(line.group(2)) && !ALARM.matcher(message).matches()) {
+            if (!FATAL_LEVELS.contains(line.group(2)) && !isAlarm(message)) {
                 return entry;
             }
             return Entry.of(nanos, sink -> {
                 entry.ifPresent(content -> content.report().accept(sink));
                 sink.alarm(message);
             });
+        }
+
+        private static boolean isAlarm(String message) {
+            return message.contains(" lost records; ") || ALARM.matcher(message).matches();
         }
 
         /** The tool reports a bad read only at offsets at which its producer received the expected acknowledgement. */
@@ -134,14 +138,14 @@ final class KgoVerifier extends ClientLog {
                 aborts = message.endsWith("true");
             }
             Matcher writing = WRITING.matcher(message);
-            Matcher wrote = WROTE.matcher(message);
-            Matcher elsewhere = ELSEWHERE.matcher(message);
             if (writing.matches()) {
                 return sending(writing.group(1), writing.group(2));
             }
+            Matcher wrote = WROTE.matcher(message);
             if (wrote.matches()) {
                 return sent(wrote.group(1), wrote.group(2), wrote.group(2));
             }
+            Matcher elsewhere = ELSEWHERE.matcher(message);
             return elsewhere.matches()
                     ? sent(elsewhere.group(3), elsewhere.group(2), elsewhere.group(1))
                     : Optional.empty();
@@ -171,7 +175,6 @@ final class KgoVerifier extends ClientLog {
 
         private Optional<Entry> consumer(String message) {
             Matcher consumed = CONSUMED.matcher(message);
-            Matcher ok = READ_OK.matcher(message);
             if (consumed.matches()) {
                 if (NAME.matcher(consumed.group(1)).matches()) {
                     return read(consumed.group(2), consumed.group(3), consumed.group(1));
@@ -179,6 +182,7 @@ final class KgoVerifier extends ClientLog {
                 unnamed.put(consumed.group(2) + "@" + consumed.group(3), consumed.group(1));
                 return Entry.of(nanos, sink -> {});
             }
+            Matcher ok = READ_OK.matcher(message);
             if (ok.matches()) {
                 boolean wasPending = unnamed.remove(ok.group(2) + "@" + ok.group(3)) != null;
                 return wasPending ? read(ok.group(2), ok.group(3), ok.group(1)) : Entry.of(nanos, sink -> {});

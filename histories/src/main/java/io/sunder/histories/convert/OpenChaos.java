@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
  * values go to the same one.
  */
 final class OpenChaos extends ClientLog {
-    private static final Pattern OPERATION = Pattern.compile("\\d+\t\\w+\t(REQUEST|RESPONSE)\t.*");
-    private static final Pattern MILLIS = Pattern.compile("\\d{13}");
+    private static final Pattern OPERATION = Pattern.compile("\\d+\t\\w+\t(REQUEST|RESPONSE)\t");
+    private static final Pattern MILLIS = Pattern.compile("\\d+");
+    private static final int MILLIS_DIGITS = 13;
     private static final String NONE = "null";
 
     OpenChaos() {
@@ -30,7 +31,7 @@ final class OpenChaos extends ClientLog {
         return firstLines.stream()
                 .filter(line -> !line.startsWith("fault\t"))
                 .findFirst()
-                .filter(line -> OPERATION.matcher(line).matches())
+                .filter(line -> OPERATION.matcher(line).lookingAt())
                 .isPresent();
     }
 
@@ -54,7 +55,7 @@ final class OpenChaos extends ClientLog {
                 String detail = String.join(" ", List.of(columns).subList(2, time));
                 return Entry.of(nanos, sink -> sink.fault(columns[1], detail));
             }
-            if (!OPERATION.matcher(text).matches() || time < 5) {
+            if (!OPERATION.matcher(text).lookingAt() || time < 5) {
                 throw unknown(text);
             }
             Operation operation = new Operation(columns[0], columns[3], columns[time - 2], columns[time - 1]);
@@ -71,7 +72,8 @@ final class OpenChaos extends ClientLog {
     /** Returns the index of the time column, the only 13-digit number. The columns after it differ between versions. */
     private static int time(String[] columns) {
         for (int i = 3; i < columns.length; i++) {
-            if (MILLIS.matcher(columns[i]).matches()) {
+            if (columns[i].length() == MILLIS_DIGITS
+                    && MILLIS.matcher(columns[i]).matches()) {
                 return i;
             }
         }

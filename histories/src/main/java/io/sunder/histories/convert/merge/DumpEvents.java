@@ -8,7 +8,6 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.event.LogBatch;
 import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.TransactionEntry;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -75,10 +74,8 @@ public final class DumpEvents {
                     .add(entry.producerId())
                     .add(entry.type().json());
         }
-        for (LogBatch batch : log.batches()) {
-            ArrayNode fields = found.withArrayProperty("batches").addArray();
-            Arrays.stream(batch.numbers()).forEach(fields::add);
-            fields.add(batch.type().json());
+        if (!log.batches().isEmpty()) {
+            found.putRawValue("batches", new RawValue(json(log.batches())));
         }
         log.segmentGaps()
                 .forEach((from, to) -> found.withArrayProperty("segment-gaps")
@@ -90,6 +87,18 @@ public final class DumpEvents {
         out.event(process, EventType.OK, "replica-read", read);
         index.note("replica " + replica + " of " + dumps.name() + " is " + dumps.file(replica) + ", from offset "
                 + log.startOffset() + " to the end offset " + log.endOffset());
+    }
+
+    private static String json(List<LogBatch> batches) {
+        StringBuilder json = new StringBuilder("[");
+        for (LogBatch batch : batches) {
+            json.append(json.length() > 1 ? ",[" : "[");
+            for (long number : batch.numbers()) {
+                json.append(number).append(',');
+            }
+            json.append('"').append(batch.type().json()).append("\"]");
+        }
+        return json.append(']').toString();
     }
 
     /** Without record data, a dump does not show which records of a transaction the log cleaner has left. */

@@ -82,7 +82,7 @@ public final class EventWriter implements ImportListener {
     @Override
     public void listedAsAcknowledged(String value) {
         if (index.partitionsOfSends(value).isEmpty()) {
-            acknowledged(index.partitionOf(value), NO_OFFSET, ValueCounts.name(value, listed.add(value)), "");
+            acknowledged(index.partitionOf(value), NO_OFFSET, index.listedName(value, listed), "");
         }
     }
 

@@ -251,6 +251,11 @@ public final class ImportIndex implements ImportListener {
         return observedIn.isEmpty() ? firstPartition() : observedIn.get(0);
     }
 
+    /** Returns the history's name for the next acknowledgement of a listed value. {@code before} counts the others. */
+    String listedName(String value, ValueCounts before) {
+        return listedTwice.isEmpty() ? value : ValueCounts.name(value, before.add(value));
+    }
+
     /** Returns the record of an unacknowledged attempt, whose partition may be empty. */
     ListedReads.Match attempt(String partition, String value) {
         return new ListedReads.Match(partition.isEmpty() ? partitionOf(value) : resolveTopic(partition), value);

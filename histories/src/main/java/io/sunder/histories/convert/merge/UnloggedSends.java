@@ -69,7 +69,7 @@ public final class UnloggedSends implements ImportListener {
     public void listedAsAcknowledged(String value) {
         if (index.partitionsOfSends(value).isEmpty()) {
             String partition = index.partitionOf(value);
-            String name = ValueCounts.name(value, listed.add(value));
+            String name = index.listedName(value, listed);
             invoked.add(partition, name);
             invoke(partition, name, index.observed().recordKey(partition, value));
         }

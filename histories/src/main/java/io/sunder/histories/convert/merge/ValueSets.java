@@ -1,6 +1,6 @@
 package io.sunder.histories.convert.merge;
 
-import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -15,9 +15,10 @@ final class ValueSets {
 
     private final Map<String, ValueSet> byKey = new HashMap<>();
 
-    private record ValueSet(LongOpenHashSet numbers, Set<String> strings) {
+    /** {@code numbers} has a word of bits for each 64 numbers, because values are mostly consecutive. */
+    private record ValueSet(Long2LongOpenHashMap numbers, Set<String> strings) {
         private ValueSet() {
-            this(new LongOpenHashSet(), new HashSet<>());
+            this(new Long2LongOpenHashMap(), new HashSet<>());
         }
     }
 
@@ -42,7 +43,15 @@ final class ValueSets {
     boolean add(String key, String value) {
         ValueSet values = byKey.computeIfAbsent(key, k -> new ValueSet());
         long number = number(value);
-        return number == NOT_A_NUMBER ? values.strings.add(value) : values.numbers.add(number);
+        if (number == NOT_A_NUMBER) {
+            return values.strings.add(value);
+        }
+        long bits = values.numbers.get(number / Long.SIZE);
+        return values.numbers.put(number / Long.SIZE, bits | bit(number)) != (bits | bit(number));
+    }
+
+    private static long bit(long number) {
+        return 1L << (number % Long.SIZE);
     }
 
     boolean contains(String key, String value) {
@@ -51,7 +60,9 @@ final class ValueSets {
             return false;
         }
         long number = number(value);
-        return number == NOT_A_NUMBER ? values.strings.contains(value) : values.numbers.contains(number);
+        return number == NOT_A_NUMBER
+                ? values.strings.contains(value)
+                : (values.numbers.get(number / Long.SIZE) & bit(number)) != 0;
     }
 
     boolean isEmpty() {
@@ -61,7 +72,11 @@ final class ValueSets {
     /** Visits all values in key order, numbers before strings. */
     void forEach(BiConsumer<String, String> action) {
         new TreeMap<>(byKey).forEach((key, values) -> {
-            values.numbers.forEach((long number) -> action.accept(key, Long.toString(number)));
+            values.numbers.forEach((word, bits) -> {
+                for (long rest = bits; rest != 0; rest &= rest - 1) {
+                    action.accept(key, Long.toString(word * Long.SIZE + Long.numberOfTrailingZeros(rest)));
+                }
+            });
             values.strings.forEach(string -> action.accept(key, string));
         });
     }
