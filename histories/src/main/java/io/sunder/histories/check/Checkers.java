@@ -60,13 +60,17 @@ import io.sunder.histories.verdict.UnknownReason;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs all {@link Checker}s: first those of each partition, then those of transactions, then those of the run. Within a
@@ -89,6 +93,17 @@ final class Checkers {
                 e.printStackTrace(new PrintWriter(stackTrace));
                 System.err.print("sunder: " + prefix + stackTrace);
             }
+        }
+    }
+
+    /** What is kept of a {@link Report}, which is several times as large. */
+    private record Output(String name, CheckResult result, List<Finding> matches, List<AnomalyLocations> locations) {
+        static Output of(String name, Report report) {
+            return new Output(
+                    name,
+                    report.result(),
+                    List.copyOf(report.matches()),
+                    List.copyOf(report.locations().toList()));
         }
     }
 
@@ -138,7 +153,8 @@ final class Checkers {
     private final TraceFile trace;
     private final int maxExamples;
     private final Optional<Predicate<Finding>> filter;
-    private final List<Report> reports = new ArrayList<>();
+    private final List<Finding> matches = new ArrayList<>();
+    private final List<AnomalyLocations> locations = new ArrayList<>();
 
     /** Prepares the check of a history; see {@link Report#Report} for the last two parameters. */
     Checkers(HistoryIndex history, TraceFile trace, int maxExamples, Optional<Predicate<Finding>> filter) {
@@ -160,23 +176,49 @@ final class Checkers {
      */
     SortedMap<String, CheckResult> checkPartitions(IntPredicate selected, boolean transactions) {
         Scope scope = new Scope(history, trace);
-        int[] numbers =
-                IntStream.range(0, history.partitionCount()).filter(selected).toArray();
-        List<Report> checked = IntStream.of(numbers)
-                .parallel()
-                .mapToObj(number -> check(new PartitionCheck(scope, number)))
-                .toList();
-        SortedMap<String, Report> byName = new TreeMap<>();
-        for (int i = 0; i < numbers.length; i++) {
-            byName.put(history.partition(numbers[i]).name(), checked.get(i));
-        }
+        List<Output> outputs = new ArrayList<>(inParallel(
+                IntStream.range(0, history.partitionCount()).filter(selected),
+                number -> Output.of(history.partition(number).name(), check(new PartitionCheck(scope, number)))));
+        outputs.sort(Comparator.comparing(Output::name));
         if (transactions && history.transactions().any()) {
-            byName.put(TRANSACTIONS, check(scope));
+            outputs.add(Output.of(TRANSACTIONS, check(scope)));
         }
-        reports.addAll(byName.values());
         SortedMap<String, CheckResult> results = new TreeMap<>();
-        byName.forEach((name, report) -> results.put(name, report.result()));
+        outputs.forEach(output -> results.put(output.name, keep(output)));
         return results;
+    }
+
+    /**
+     * If memory runs out, all tasks end before the error is thrown, so that the caller gets the whole heap back. That
+     * error is thrown even if another task has failed to initialize a class in consequence.
+     */
+    private static List<Output> inParallel(IntStream numbers, IntFunction<Output> task) {
+        AtomicReference<@Nullable Error> failure = new AtomicReference<>();
+        List<Output> outputs = numbers.parallel()
+                .boxed()
+                .<Output>mapMulti((number, results) -> {
+                    try {
+                        if (failure.get() == null) {
+                            results.accept(task.apply(number));
+                        }
+                    } catch (OutOfMemoryError e) {
+                        failure.set(e);
+                    } catch (LinkageError | InternalError e) {
+                        failure.compareAndSet(null, e);
+                    }
+                })
+                .toList();
+        Error error = failure.get();
+        if (error != null) {
+            throw error;
+        }
+        return outputs;
+    }
+
+    private CheckResult keep(Output output) {
+        output.matches.stream().limit(Report.MAX_MATCHES - matches.size()).forEach(matches::add);
+        locations.addAll(output.locations);
+        return output.result;
     }
 
     private Report check(PartitionCheck partition) {
@@ -207,15 +249,14 @@ final class Checkers {
         OF_THE_RUN.forEach(entry -> entry.run(run, "", report));
         entry("the witness of the workload", witness::check, Guarantee.values()).run(run, "", report);
         entry("replication invariants", invariants::check, REPLICATION).run(run, "", report);
-        reports.add(report);
         // The operations in an application's history are Sunder's own: its input, and its queries.
         boolean application =
                 history.header().flatMap(HistoryHeader::application).isPresent();
         if (!application) {
             requireInAllTopics(partitions, report);
         }
-        return CheckResult.merge(
-                List.of(report.result(), application ? run.partitions().withoutComparisons() : run.partitions()));
+        return CheckResult.merge(List.of(
+                keep(Output.of("", report)), application ? run.partitions().withoutComparisons() : run.partitions()));
     }
 
     /**
@@ -248,15 +289,12 @@ final class Checkers {
 
     /** Returns the findings so far that match the filter. */
     List<Finding> matches() {
-        return reports.stream()
-                .flatMap(report -> report.matches().stream())
-                .limit(Report.MAX_MATCHES)
-                .toList();
+        return List.copyOf(matches);
     }
 
     /** Returns the locations of the findings so far. */
     List<AnomalyLocations> locations() {
-        return reports.stream().flatMap(Report::locations).toList();
+        return List.copyOf(locations);
     }
 
     private static void summarize(PartitionCheck partition, Report report) {

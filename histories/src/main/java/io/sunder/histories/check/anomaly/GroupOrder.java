@@ -17,9 +17,12 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.stream.LongStream;
 
 /**
  * Checks where group members start and continue. {@code lost-commit}: a member starts below the committed offset.
@@ -32,6 +35,8 @@ public final class GroupOrder {
     private final Records records;
     private final GroupProgress progress;
     private final GroupRewinds rewinds;
+    private final SkippedRecords skippedAndReceived;
+    private final SkippedRecords skippedByAll;
     /**
      * Events in which a member resumed below the committed offset. The resulting redeliveries are not reported
      * separately.
@@ -46,6 +51,21 @@ public final class GroupOrder {
         this.records = partition.records();
         this.progress = progress;
         this.rewinds = new GroupRewinds(partition, progress);
+        this.skippedAndReceived = new SkippedRecords(partition, rows -> forEachSkippable(true, rows), any -> true);
+        this.skippedByAll = new SkippedRecords(partition, rows -> forEachSkippable(false, rows), any -> true);
+    }
+
+    /** Visits the range in which the members have moved. */
+    private void forEachSkippable(boolean received, IntConsumer action) {
+        LongSummaryStatistics range = progress.moves().stream()
+                .flatMapToLong(move -> LongStream.of(move.from(), move.highestCommit(), move.to()))
+                .filter(offset -> offset >= 0)
+                .summaryStatistics();
+        records.forEachBetween(range.getMin(), range.getMax(), row -> {
+            if (isSkippable(row, received)) {
+                action.accept(row);
+            }
+        });
     }
 
     public static void check(PartitionCheck partition, Report report) {
@@ -200,22 +220,21 @@ public final class GroupOrder {
 
     /** Checks the offsets that the group skipped, from {@code from} to the end of the move. */
     private void skipped(Move move, long from) {
-        int unreceived = first(from, move.to(), false);
+        int unreceived = skippedByAll.first(from, move.to(), row -> isCandidate(row, false));
         if (unreceived == Records.NONE) {
-            unreceived = records.firstBetween(
+            unreceived = skippedByAll.first(
                     from,
                     move.to(),
-                    row -> isSkippable(row, false)
-                            && !partition
-                                    .rules()
-                                    .cleanup()
-                                    .deletion(row, absence(move))
-                                    .isPermitted());
+                    row -> !partition
+                            .rules()
+                            .cleanup()
+                            .deletion(row, absence(move))
+                            .isPermitted());
         }
         if (unreceived == Records.NONE) {
-            int elsewhere =
-                    move.hasPreviousPosition() && from == move.from() ? first(from, move.to(), true) : Records.NONE;
-            if (elsewhere != Records.NONE) {
+            if (move.hasPreviousPosition()
+                    && from == move.from()
+                    && skippedAndReceived.first(from, move.to(), any -> true) != Records.NONE) {
                 reportSkip(AnomalyKind.POLL_SKIP, move, from, true, "which other members received");
             }
             return;
@@ -287,19 +306,22 @@ public final class GroupOrder {
                         .or(() -> partition.rules().commits().loss(writtenEvent, positionEvent, move.event()))
                         .or(() -> partition.rules().commits().expiry(positionEvent, move.event()))
                 : partition.resetToEnd(from, move.to(), move.offsetFetchAfter(), move.event());
-        Optional<PartitionCheck.RuledRecord> strictest = partition.strictest(
-                from,
-                move.to(),
-                row -> isSkippable(row, received),
-                row -> partition
-                        .skip(
-                                row,
-                                () -> partition.contract().resetsToEarliest()
-                                        ? partition.resetInDiscardedLog(row, positionEvent, move.event())
-                                        : partition.positions().ofMember(progress, from, positionEvent, move.event()),
-                                move.to(),
-                                absence(move))
-                        .or(() -> reset));
+        Optional<PartitionCheck.RuledRecord> strictest = (received ? skippedAndReceived : skippedByAll)
+                .strictest(
+                        from,
+                        move.to(),
+                        any -> true,
+                        row -> partition
+                                .skip(
+                                        row,
+                                        () -> partition.contract().resetsToEarliest()
+                                                ? partition.resetInDiscardedLog(row, positionEvent, move.event())
+                                                : partition
+                                                        .positions()
+                                                        .ofMember(progress, from, positionEvent, move.event()),
+                                        move.to(),
+                                        absence(move))
+                                .or(() -> reset));
         if (strictest.isEmpty()) {
             return;
         }

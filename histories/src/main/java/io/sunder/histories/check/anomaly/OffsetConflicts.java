@@ -16,7 +16,6 @@ import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import it.unimi.dsi.fastutil.ints.IntList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,15 +107,34 @@ final class OffsetConflicts {
         if (IntStream.of(rows).anyMatch(partition::hasViolation)) {
             return Optional.empty();
         }
+        Optional<Records.Conflict> strictest = Optional.empty();
+        Ruling.Answer answer = Ruling.Answer.PERMITTED;
+        int[] candidates = stricterThan(answer, rows);
+        for (int row : rows) {
+            for (int later : candidates) {
+                Records.Conflict pair = new Records.Conflict(offset, row, later, partition.seenEvent(later));
+                if (partition.seenEvent(row) < pair.event()
+                        && divergence(pair).answer().compareTo(answer) > 0) {
+                    strictest = Optional.of(pair);
+                    answer = divergence(pair).answer();
+                    candidates = stricterThan(answer, candidates);
+                }
+            }
+        }
+        return strictest.map(pair -> inconsistent(divergence(pair), pair)
+                .consequenceIf(!divergence(pair).isForbidden()));
+    }
+
+    /** Returns the rows that can be the later one in a {@link #divergence} with a stricter answer. */
+    private int[] stricterThan(Ruling.Answer answer, int[] rows) {
         return IntStream.of(rows)
-                .boxed()
-                .flatMap(row -> IntStream.of(rows)
-                        .filter(later -> partition.seenEvent(row) < partition.seenEvent(later))
-                        .mapToObj(later -> new Records.Conflict(offset, row, later, partition.seenEvent(later))))
-                .filter(pair -> !divergence(pair).isPermitted())
-                .max(Comparator.comparing(pair -> divergence(pair).answer()))
-                .map(pair -> inconsistent(divergence(pair), pair)
-                        .consequenceIf(!divergence(pair).isForbidden()));
+                .filter(row -> partition
+                                .losses()
+                                .ofRecord(row, partition.seenEvent(row))
+                                .answer()
+                                .compareTo(answer)
+                        > 0)
+                .toArray();
     }
 
     private Ruling divergence(Records.Conflict pair) {
@@ -184,7 +202,7 @@ final class OffsetConflicts {
                 .rules()
                 .retries()
                 .duplicate(row, second.event())
-                .or(() -> removalOfCopies(rows, detectedEvent));
+                .or(() -> partition.losses().ofAllButOne(rows, detectedEvent));
         ReportedRecords conflicts = partition.newlyReported();
         boolean consequence = rows.intStream()
                 .anyMatch(copy -> conflicts.hasViolation(copy)
@@ -229,17 +247,6 @@ final class OffsetConflicts {
                 .orElse("received no offset");
         return "; " + partition.clients().producer(records.process(row)) + " sent it once ("
                 + partition.at(records.invoked(row)) + "), and " + outcome;
-    }
-
-    /** Of any two copies, one must have been removed. */
-    private Ruling removalOfCopies(IntList rows, long detectedEvent) {
-        return IntStream.range(1, rows.size())
-                .boxed()
-                .flatMap(i -> rows.subList(0, i)
-                        .intStream()
-                        .mapToObj(earlier -> partition.losses().ofEither(earlier, rows.getInt(i), detectedEvent)))
-                .reduce((strictest, next) -> next.isStricterThan(strictest) ? next : strictest)
-                .orElseThrow();
     }
 
     private void readTwice(PartitionIndex.ReadTwice twice) {

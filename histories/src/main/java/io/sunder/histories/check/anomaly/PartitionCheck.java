@@ -293,13 +293,19 @@ public final class PartitionCheck {
      * again: the log still had the record afterwards. What the final read skips is lost to consumers in any case.
      */
     boolean wasOnlySkipped(int row, int gap) {
-        return evidence.committedEvent(row) != EventIndex.NEVER
-                && !records().failed(row)
-                && !hasViolation(row)
+        return mayBeOnlySkipped(row)
                 && finalRead()
                         .filter(read -> read.includes(index().gaps(), gap))
                         .isEmpty()
                 && rules.cleanup().wasKept(row, absence(gap));
+    }
+
+    /** Returns whether {@link #wasOnlySkipped} can hold for any gap. */
+    boolean mayBeOnlySkipped(int row) {
+        return rules.cleanup().deletes()
+                && evidence.committedEvent(row) != EventIndex.NEVER
+                && !records().failed(row)
+                && !hasViolation(row);
     }
 
     /** Returns whether a committed record was in the log until the cleanup policy or a request deleted it. */
@@ -370,30 +376,17 @@ public final class PartitionCheck {
     }
 
     /**
-     * Returns the first record with the strictest ruling among the matching ones from {@code fromOffset} (inclusive) to
-     * {@code toOffset} (exclusive). A record that is already reported missing counts only if its ruling does not
-     * permit the finding.
+     * Returns the {@link StrictestRuling} on the matching records from {@code fromOffset} (inclusive) to {@code
+     * toOffset} (exclusive).
      */
     Optional<RuledRecord> strictest(long fromOffset, long toOffset, IntPredicate filter, IntFunction<Ruling> rule) {
-        List<RuledRecord> strictest = new ArrayList<>(List.of(new RuledRecord(Records.NONE, Ruling.FORBIDDEN, 0, 0)));
+        StrictestRuling strictest = new StrictestRuling(this, rule);
         records().forEachBetween(fromOffset, toOffset, row -> {
-            if (!filter.test(row)) {
-                return;
-            }
-            RuledRecord known = strictest.get(0);
-            Ruling ruling = rule.apply(row);
-            if (!ruling.isPermitted() || !reportedRecords.missing(row)) {
-                boolean stricter = known.count == 0 || ruling.isStricterThan(known.ruling);
-                strictest.set(
-                        0,
-                        new RuledRecord(
-                                stricter ? row : known.row,
-                                stricter ? ruling : known.ruling,
-                                known.count + 1,
-                                records().offset(row)));
+            if (filter.test(row)) {
+                strictest.add(row);
             }
         });
-        return Optional.of(strictest.get(0)).filter(found -> found.count > 0);
+        return strictest.result();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.index.CoveringGaps;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
@@ -16,6 +17,7 @@ import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -39,8 +41,9 @@ public final class PollOrder {
 
     public static void check(PartitionCheck partition, Report report) {
         PollOrder check = new PollOrder(partition, report);
+        SkippedRecords skipped = new SkippedRecords(partition, check::forEachCandidate, partition::isConsistent);
         for (int gap = 0; gap < check.gaps.size(); gap++) {
-            check.skippedIn(gap);
+            check.skippedIn(gap, skipped);
             if (!partition.history().recordsSends()) {
                 check.unknownIn(gap);
             }
@@ -84,17 +87,23 @@ public final class PollOrder {
         return gaps.kind(gap) == Gaps.Kind.WITHIN_POLL ? AnomalyKind.INT_POLL_SKIP : AnomalyKind.POLL_SKIP;
     }
 
-    private void skippedIn(int gap) {
-        if (gaps.kind(gap) == Gaps.Kind.BETWEEN_POLLS_OF_GROUP) {
-            return;
+    private void forEachCandidate(IntConsumer action) {
+        CoveringGaps.forEachRow(partition.index(), any -> true, (covering, row) -> {
+            if (partition.isConsistent(row) || partition.mayBeOnlySkipped(row)) {
+                action.accept(row);
+            }
+        });
+    }
+
+    private void skippedIn(int gap, SkippedRecords skipped) {
+        if (gaps.kind(gap) != Gaps.Kind.BETWEEN_POLLS_OF_GROUP) {
+            skipped.strictest(
+                            gaps.from(gap) + 1,
+                            gaps.to(gap),
+                            row -> partition.isConsistent(row) || partition.wasOnlySkipped(row, gap),
+                            row -> ofSkip(partition, row, gap))
+                    .ifPresent(record -> skipped(gap, record));
         }
-        partition
-                .strictest(
-                        gaps.from(gap) + 1,
-                        gaps.to(gap),
-                        row -> partition.isConsistent(row) || partition.wasOnlySkipped(row, gap),
-                        row -> ofSkip(partition, row, gap))
-                .ifPresent(skipped -> skipped(gap, skipped));
     }
 
     /** Rules on a reader that skipped a record. */
@@ -170,7 +179,7 @@ public final class PollOrder {
                 .anyMatch(log -> log.start() <= gaps.from(gap) + 1 && gaps.to(gap) <= log.highWatermark())) {
             return; // a replica's log shows what the offsets hold
         }
-        if (records.firstBetween(gaps.from(gap) + 1, gaps.to(gap), row -> true) != Records.NONE) {
+        if (records.hasAnyBetween(gaps.from(gap) + 1, gaps.to(gap))) {
             return;
         }
         report.add(partition.anomaly(

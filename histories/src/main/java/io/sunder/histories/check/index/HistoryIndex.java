@@ -84,6 +84,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private final PositionTracker positions = new PositionTracker(
             consumers, partitionIds, faults, reads, moves, polls, readDelays, revocations, progress.reads());
     private final Map<String, ContractTimeline> contracts = new ConcurrentHashMap<>();
+    private final Map<Contract, ContractTimeline> unchangedContracts = new ConcurrentHashMap<>();
     private Map<Integer, List<StalledService>> stalls = Map.of();
 
     private ReadSummary summary = new ReadSummary(0, Optional.empty(), List.of());
@@ -352,7 +353,8 @@ public final class HistoryIndex implements HistoryVisitor {
             boolean createdLater = header.filter(found -> !found.topics().isEmpty() && !found.lists(name))
                     .isPresent();
             return events.isEmpty()
-                    ? ContractTimeline.of(requirements.applyTo(initial))
+                    ? unchangedContracts.computeIfAbsent(
+                            initial, any -> ContractTimeline.of(requirements.applyTo(initial)))
                     : ContractTimeline.of(
                             Optional.of(requirements.applyTo(initial)).filter(any -> !createdLater),
                             events,

@@ -15,14 +15,18 @@ final class LongColumn {
     private static final int BITS = 12;
     private static final int CHUNK = 1 << BITS;
     private static final int MASK = CHUNK - 1;
-    private static final int FIRST_ROWS = 16;
+    private static final int FIRST_ROWS = 2;
     private static final int NOTHING = Integer.MIN_VALUE;
     private static final int[] IS_WIDE = {};
-    private static final long[] IS_NARROW = {};
 
-    private int[][] narrow = {};
-    private long[][] wide = {};
-    private long[] bases = {};
+    // Each partition has many columns that stay empty.
+    private static final int[][] NO_NARROW_CHUNKS = {};
+    private static final long[][] NO_WIDE_CHUNKS = {};
+    private static final long[] NO_BASES = {};
+
+    private int[][] narrow = NO_NARROW_CHUNKS;
+    private long[][] wide = NO_WIDE_CHUNKS;
+    private long[] bases = NO_BASES;
     private int size;
 
     /** Appends a row. */
@@ -35,7 +39,6 @@ final class LongColumn {
         }
         if (at == 0) {
             narrow[chunk] = filled(FIRST_ROWS, 0);
-            wide[chunk] = IS_NARROW;
             bases[chunk] = ABSENT;
         } else if (narrow[chunk].length > 0 && at == narrow[chunk].length) {
             int[] longer = filled(2 * at, at);
@@ -54,7 +57,6 @@ final class LongColumn {
     private void moreChunks() {
         int capacity = bases.length + (bases.length >> 1) + 1;
         narrow = Arrays.copyOf(narrow, capacity);
-        wide = Arrays.copyOf(wide, capacity);
         bases = Arrays.copyOf(bases, capacity);
     }
 
@@ -99,6 +101,9 @@ final class LongColumn {
             longs[i] = ints[i] == NOTHING ? ABSENT : bases[chunk] + ints[i];
         }
         Arrays.fill(longs, ints.length, CHUNK, ABSENT);
+        if (chunk >= wide.length) {
+            wide = Arrays.copyOf(wide, bases.length);
+        }
         wide[chunk] = longs;
         narrow[chunk] = IS_WIDE;
     }
@@ -108,7 +113,7 @@ final class LongColumn {
      * Consecutive numbers share a cache line, because lookups are mostly sequential.
      */
     static final class RowTable {
-        private static final int FIRST_SLOTS = 16;
+        private static final int FIRST_SLOTS = 8;
         private static final int NEIGHBOUR_BITS = 3;
         private static final long NEIGHBOURS = (1 << NEIGHBOUR_BITS) - 1;
 

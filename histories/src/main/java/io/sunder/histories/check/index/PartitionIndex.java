@@ -15,17 +15,23 @@ import java.util.function.LongSupplier;
 
 /** The data that one pass over a history collects for one partition. */
 public final class PartitionIndex {
+    // A history can have very many partitions, so those without such evidence share instances that stay empty.
+    private static final Gaps NO_GAPS = new Gaps();
+    private static final ReplicaIndex NO_REPLICA_READS = new ReplicaIndex();
+    private static final EndOffsets NO_END_OFFSETS = new EndOffsets();
+    private static final SendAttributes NO_SEND_ATTRIBUTES = new SendAttributes();
+
     private final String name;
     private final Records records = new Records();
-    private final Gaps gaps = new Gaps();
+    private Gaps gaps = NO_GAPS;
     private final List<PollRegression> pollRegressions = new ArrayList<>();
     private final List<SkippedRetry> skippedRetries = new ArrayList<>(0);
     private final List<TruncatedRead> truncatedReads = new ArrayList<>(0);
 
-    private final ReplicaIndex replicas = new ReplicaIndex();
+    private ReplicaIndex replicas = new ReplicaIndex();
     private final SendWindows windows = new SendWindows();
     private final List<ReadDelay> readDelays = new ArrayList<>(0);
-    private final EndOffsets endOffsets = new EndOffsets();
+    private EndOffsets endOffsets = new EndOffsets();
     private final List<EpochStart> epochStarts = new ArrayList<>(0);
     private final Int2LongOpenHashMap knownEndAtUnacknowledgedSend = new Int2LongOpenHashMap(0);
     private final List<ReaderSpan> readerSpans = new ArrayList<>();
@@ -33,7 +39,7 @@ public final class PartitionIndex {
     private int latestSentRead = Records.NONE;
     private long latestSentReadEvent = Records.NONE;
     private final List<GroupProgress> groups = new ArrayList<>(0);
-    private final SendAttributes sendAttributes = new SendAttributes();
+    private SendAttributes sendAttributes = NO_SEND_ATTRIBUTES;
     private Optional<CompleteRead> completeRead = Optional.empty();
     private long knownEndOffset;
     private long lastAcknowledgementEvent = Records.NONE;
@@ -108,6 +114,11 @@ public final class PartitionIndex {
         return gaps;
     }
 
+    Gaps gapsToUpdate() {
+        gaps = gaps == NO_GAPS ? new Gaps() : gaps;
+        return gaps;
+    }
+
     public List<PollRegression> pollRegressions() {
         return pollRegressions;
     }
@@ -134,6 +145,11 @@ public final class PartitionIndex {
         return replicas;
     }
 
+    ReplicaIndex replicasToUpdate() {
+        replicas = replicas == NO_REPLICA_READS ? new ReplicaIndex() : replicas;
+        return replicas;
+    }
+
     public SendWindows windows() {
         return windows;
     }
@@ -143,6 +159,11 @@ public final class PartitionIndex {
     }
 
     public EndOffsets endOffsets() {
+        return endOffsets;
+    }
+
+    EndOffsets endOffsetsToUpdate() {
+        endOffsets = endOffsets == NO_END_OFFSETS ? new EndOffsets() : endOffsets;
         return endOffsets;
     }
 
@@ -218,6 +239,7 @@ public final class PartitionIndex {
             hasTransactions = true;
         }
         if (event.hasSendDetails()) {
+            sendAttributes = sendAttributes == NO_SEND_ATTRIBUTES ? new SendAttributes() : sendAttributes;
             sendAttributes.sent(row, event, i);
         }
         event.acks().filter(acks -> acks.compareTo(assumedAcks) >= 0).ifPresent(acks -> records.setAcks(row, acks));
@@ -243,7 +265,7 @@ public final class PartitionIndex {
         lastAcknowledgementEvent = event.index();
         sawEndOffset(offset + 1);
         if (offset == Event.UNKNOWN_OFFSET) {
-            endOffsets.acknowledgedWithoutOffset();
+            endOffsetsToUpdate().acknowledgedWithoutOffset();
         }
         sendsOutOfOrder |= offset == Event.UNKNOWN_OFFSET || offset < knownEndBefore;
     }

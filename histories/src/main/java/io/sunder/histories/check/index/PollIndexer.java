@@ -158,7 +158,8 @@ final class PollIndexer implements PositionSteps {
                 && index.records().rowsAt(before).size() < 2;
         long from = returns ? before : jump.from();
         if (from + 1 < jump.to()) {
-            index.gaps().add(kind, consumer.process(), from, jump.to(), jump.fromEvent(), at.seekEvent(), poll.index());
+            index.gapsToUpdate()
+                    .add(kind, consumer.process(), from, jump.to(), jump.fromEvent(), at.seekEvent(), poll.index());
         }
     }
 
@@ -193,7 +194,7 @@ final class PollIndexer implements PositionSteps {
             if (i > jump.place() && poll.recordOffset(i) <= poll.recordOffset(i - 1)) {
                 break;
             }
-            index.gaps().split(consumer.process(), poll.index(), poll.recordOffset(i));
+            index.gapsToUpdate().split(consumer.process(), poll.index(), poll.recordOffset(i));
         }
     }
 

@@ -6,16 +6,20 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.read.Event;
 import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
+import it.unimi.dsi.fastutil.ints.IntArrays;
 import it.unimi.dsi.fastutil.ints.IntList;
-import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongArrays;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,18 +69,21 @@ public final class Records {
     private final RowTable byValue = new RowTable(values);
     private final RowTable byOffset = new RowTable(offsets);
     /** The rows of each offset that has several. */
-    private final Long2ObjectOpenHashMap<IntList> rowsBySharedOffset = new Long2ObjectOpenHashMap<>(0);
+    private final Map<Long, IntList> rowsBySharedOffset = new HashMap<>();
+
+    /** Caches {@link #rowsByLastRead}. */
+    private final Map<Long, IntList> sortedRowsBySharedOffset = new HashMap<>();
 
     /** The rows of each value that has copies, starting with the original. */
-    private final Long2ObjectOpenHashMap<IntList> rowsByDuplicatedValue = new Long2ObjectOpenHashMap<>(0);
+    private final Map<Long, IntList> rowsByDuplicatedValue = new HashMap<>();
 
     private final List<Conflict> conflicts = new ArrayList<>();
     private final List<SecondOffset> secondOffsets = new ArrayList<>();
     private int size;
     private int unsentValues;
     private boolean readsWithoutOffset;
-    private short[] flags = new short[16];
-    private int[] operations = {};
+    private short[] flags = new short[2];
+    private int[] operations = IntArrays.EMPTY_ARRAY;
     private long @Nullable [] sortedOffsets;
     private final Int2LongOpenHashMap claimed = new Int2LongOpenHashMap(0);
 
@@ -125,17 +132,18 @@ public final class Records {
 
     /** Copies the attributes of a send from its original row to the copies. */
     private void shareSend(int row) {
-        if (!has(row, DUPLICATED)) {
-            return;
+        if (has(row, DUPLICATED)) {
+            occurrences(row).forEach(copy -> shareSend(row, copy));
         }
-        for (int copy : occurrences(row)) {
-            set(copy, (flags[row] & SEND_FLAGS) | DUPLICATED);
-            processes.set(copy, processes.get(row));
-            invoked.set(copy, invoked.get(row));
-            completed.set(copy, completed.get(row));
-            if (operation(row) != NONE) {
-                setOperation(copy, operation(row));
-            }
+    }
+
+    private void shareSend(int row, int copy) {
+        set(copy, (flags[row] & SEND_FLAGS) | DUPLICATED);
+        processes.set(copy, processes.get(row));
+        invoked.set(copy, invoked.get(row));
+        completed.set(copy, completed.get(row));
+        if (operation(row) != NONE) {
+            setOperation(copy, operation(row));
         }
     }
 
@@ -256,6 +264,9 @@ public final class Records {
             firstRead.set(row, event);
         }
         lastRead.set(row, event);
+        if (has(row, CONFLICTING)) {
+            sortedRowsBySharedOffset.remove(offsets.get(row));
+        }
     }
 
     /** Returns the row of a value at an offset. Adds a copy if the value was only observed at other offsets. */
@@ -264,8 +275,11 @@ public final class Records {
             place(original, offset, event);
             return original;
         }
-        for (int row : occurrences(original)) {
-            if (offsets.get(row) == offset) {
+        // Either list can be long, and the row is in both.
+        IntList copies = occurrences(original);
+        IntList atOffset = rowsAt(offset);
+        for (int row : copies.size() < atOffset.size() ? copies : atOffset) {
+            if (offsets.get(row) == offset && values.get(row) == values.get(original)) {
                 return row;
             }
         }
@@ -275,7 +289,7 @@ public final class Records {
         rowsByDuplicatedValue
                 .computeIfAbsent(values.get(original), unused -> IntArrayList.of(original))
                 .add(copy);
-        shareSend(original);
+        shareSend(original, copy);
         secondOffsets.add(new SecondOffset(original, copy, event));
         place(copy, offset, event);
         return copy;
@@ -295,6 +309,7 @@ public final class Records {
         rowsBySharedOffset
                 .computeIfAbsent(offset, unused -> IntArrayList.of(other))
                 .add(row);
+        sortedRowsBySharedOffset.remove(offset);
         set(other, CONFLICTING);
         set(row, CONFLICTING);
     }
@@ -407,7 +422,9 @@ public final class Records {
 
     /** Returns all rows of a row's value, starting with the original. */
     public IntList occurrences(int row) {
-        return has(row, DUPLICATED | COPY) ? rowsByDuplicatedValue.get(values.get(row)) : IntList.of(row);
+        return has(row, DUPLICATED | COPY)
+                ? Objects.requireNonNull(rowsByDuplicatedValue.get(values.get(row)))
+                : IntList.of(row);
     }
 
     public boolean sent(int row) {
@@ -501,12 +518,24 @@ public final class Records {
     /** Returns the row at an offset, or {@link #NONE}. Of several rows, returns the one that was read last. */
     public int at(long offset) {
         int found = byOffset.find(offset);
-        if (found != NONE && has(found, CONFLICTING)) {
-            for (int row : rowsBySharedOffset.get(offset)) {
-                found = lastRead.get(row) > lastRead.get(found) ? row : found;
-            }
-        }
-        return found;
+        return found != NONE && has(found, CONFLICTING) ? rowsByLastRead(offset).getInt(0) : found;
+    }
+
+    /** Returns the {@link #rowsAt} an offset, starting with the one that was read last. */
+    public IntList rowsByLastRead(long offset) {
+        IntList rows = rowsAt(offset);
+        return rows.size() < 2
+                ? rows
+                : sortedRowsBySharedOffset.computeIfAbsent(offset, unused -> {
+                    IntList sorted = new IntArrayList(rows);
+                    sorted.sort((row, other) -> Long.compare(lastRead(other), lastRead(row)));
+                    return sorted;
+                });
+    }
+
+    /** Returns the rows at an offset that were read, in no particular order. */
+    public IntStream readAt(long offset) {
+        return rowsByLastRead(offset).intStream().takeWhile(this::wasRead);
     }
 
     /** Returns all rows at an offset, in order of first appearance. */
@@ -515,7 +544,7 @@ public final class Records {
         if (first == NONE) {
             return IntList.of();
         }
-        return has(first, CONFLICTING) ? rowsBySharedOffset.get(offset) : IntList.of(first);
+        return has(first, CONFLICTING) ? Objects.requireNonNull(rowsBySharedOffset.get(offset)) : IntList.of(first);
     }
 
     /**
@@ -533,6 +562,11 @@ public final class Records {
             }
         }
         return NONE;
+    }
+
+    /** Returns whether there is any row; see {@link #firstBetween}. */
+    public boolean hasAnyBetween(long fromOffset, long toOffset) {
+        return firstBetween(fromOffset, toOffset, any -> true) != NONE;
     }
 
     /**

@@ -4,7 +4,6 @@ import io.sunder.histories.history.event.LogBatch;
 import io.sunder.histories.history.event.TransactionEntry;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.ReplicaLogs;
-import it.unimi.dsi.fastutil.ints.Int2ObjectRBTreeMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.ArrayList;
@@ -16,13 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The direct reads of one partition's replicas, and the regressions between consecutive reads. Two overlapping reads of
  * a replica have no known order, so a read that started before the previous one completed is ignored.
  */
 public final class ReplicaIndex {
-    private final Int2ObjectRBTreeMap<ObservedLog> logs = new Int2ObjectRBTreeMap<>();
+    private final Map<Integer, ObservedLog> logs = new TreeMap<>();
     private final List<HighWatermarkDrop> highWatermarkDrops = new ArrayList<>();
     private final List<LostRecords> lostRecords = new ArrayList<>();
     private final List<EpochDrop> epochDrops = new ArrayList<>();

@@ -4,9 +4,10 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.OpenOperation;
-import it.unimi.dsi.fastutil.longs.Long2ObjectLinkedOpenHashMap;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -22,10 +23,10 @@ final class PartitionActivity {
     private final Service endOffsets;
 
     private final Attempts sends;
-    private final Long2ObjectLinkedOpenHashMap<Attempts> byProducer = new Long2ObjectLinkedOpenHashMap<>(0);
+    private final Map<Long, Attempts> byProducer = new LinkedHashMap<>();
 
     /** The processes whose sends name no producer, from their first failure to their next acknowledgement. */
-    private final Long2ObjectLinkedOpenHashMap<Attempts> byProcess = new Long2ObjectLinkedOpenHashMap<>(0);
+    private final Map<Long, Attempts> byProcess = new LinkedHashMap<>();
 
     /** Index of the first acknowledgement of the newest producer, which may have replaced an older one. */
     private long newestProducerEvent = -1;

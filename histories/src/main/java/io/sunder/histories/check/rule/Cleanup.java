@@ -54,6 +54,11 @@ public final class Cleanup {
         this.deletes = partition.history().mayDeleteRecords(partition.index().name());
     }
 
+    /** Returns whether a policy or a request may ever delete records of the partition. */
+    public boolean deletes() {
+        return deletes;
+    }
+
     /** Rules on a record that is missing from a log that continues beyond it. */
     public Ruling deletion(int row, Absence absence) {
         return deletes

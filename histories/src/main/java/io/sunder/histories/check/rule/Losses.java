@@ -12,6 +12,7 @@ import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.read.Event;
+import it.unimi.dsi.fastutil.ints.IntList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -124,6 +125,20 @@ public final class Losses {
         return partition.inOneLog(row, other)
                 ? Ruling.FORBIDDEN
                 : ofRecord(row, detectedEvent).or(() -> ofRecord(other, detectedEvent));
+    }
+
+    /** Rules on several records of which no two can be in one log. Returns the strictest {@link #ofEither}. */
+    public Ruling ofAllButOne(IntList rows, long detectedEvent) {
+        if (partition.anyTwoInOneLog(rows)) {
+            return Ruling.FORBIDDEN;
+        }
+        List<Ruling> removals =
+                rows.intStream().mapToObj(row -> ofRecord(row, detectedEvent)).toList();
+        Ruling.Answer secondStrictest =
+                removals.stream().map(Ruling::answer).sorted().toList().get(rows.size() - 2);
+        return Ruling.anyOf(removals.stream()
+                .filter(removal -> removal.answer().compareTo(secondStrictest) >= 0)
+                .limit(2));
     }
 
     /**
@@ -356,12 +371,7 @@ public final class Losses {
                 .isPresent()) {
             return partition.finalRead().get().responseEvent();
         }
-        return records.rowsAt(offset)
-                .intStream()
-                .filter(records::wasRead)
-                .mapToLong(records::invoked)
-                .min()
-                .orElse(EventIndex.NONE);
+        return records.readAt(offset).mapToLong(records::invoked).min().orElse(EventIndex.NONE);
     }
 
     /**

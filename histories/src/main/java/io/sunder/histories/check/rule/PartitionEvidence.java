@@ -12,9 +12,14 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.Findings.RecordValue;
+import it.unimi.dsi.fastutil.ints.IntArrays;
+import it.unimi.dsi.fastutil.ints.IntList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Everything that a history shows about one partition.
@@ -95,10 +100,18 @@ public record PartitionEvidence(
         // Another consumer may still return a truncated record that it had fetched long before.
         long startEvent = finalRead.get().requestEvent();
         return records.lastRead(row) > startEvent
-                && (!records.conflicting(row)
-                        || records.rowsAt(offset)
-                                .intStream()
-                                .allMatch(other -> other == row || records.lastRead(other) < startEvent));
+                && (!records.conflicting(row) || (records.at(offset) == row && isOnlyReadSince(offset, startEvent)));
+    }
+
+    private boolean isOnlyReadSince(long offset, long event) {
+        IntList rows = records().rowsByLastRead(offset);
+        return rows.size() < 2 || records().lastRead(rows.getInt(1)) < event;
+    }
+
+    /** Returns the record that {@link #survived} at an offset, if one did. */
+    OptionalInt survivorAt(long offset) {
+        int row = records().at(offset);
+        return row != Records.NONE && survived(row) ? OptionalInt.of(row) : OptionalInt.empty();
     }
 
     /** Returns the first record of each leader epoch in the final read, in order. */
@@ -111,7 +124,7 @@ public record PartitionEvidence(
 
     /** Returns the leader epoch of the record that the final read returned at an offset, if it recorded one. */
     OptionalInt finalEpochAt(long offset) {
-        return records().rowsAt(offset).intStream().anyMatch(this::survived)
+        return survivorAt(offset).isPresent()
                 ? finalEpochStarts().stream()
                         .filter(start -> start.offset() <= offset)
                         .mapToInt(PartitionIndex.EpochStart::epoch)
@@ -182,6 +195,16 @@ public record PartitionEvidence(
                 || (records.wasRead(row)
                         && (records.firstRead(row) == records.firstRead(other)
                                 || records.lastRead(row) == records.lastRead(other)));
+    }
+
+    /** Returns whether any two records were {@link #inOneLog}. Such a pair is adjacent in one of three orders. */
+    boolean anyTwoInOneLog(IntList rows) {
+        return Stream.<IntToLongFunction>of(row -> survived(row) ? 1 : 0, records()::firstRead, records()::lastRead)
+                .anyMatch(key -> {
+                    int[] sorted = rows.toIntArray();
+                    IntArrays.stableSort(sorted, (a, b) -> Long.compare(key.applyAsLong(a), key.applyAsLong(b)));
+                    return IntStream.range(1, sorted.length).anyMatch(i -> inOneLog(sorted[i - 1], sorted[i]));
+                });
     }
 
     /**

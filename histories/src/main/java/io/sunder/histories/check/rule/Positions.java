@@ -192,18 +192,15 @@ public final class Positions {
     }
 
     private boolean isReplaced(int row) {
-        return records.rowsAt(records.offset(row))
-                .intStream()
-                .anyMatch(other -> other != row && partition.survived(other));
+        return partition.survivorAt(records.offset(row)).orElse(row) != row;
     }
 
     /** Returns whether the record before an offset was written after a truncation, and in the log that it began. */
     private boolean divergesBelow(long offset, Truncation truncation) {
         return truncation.equals(truncations.lossy().get(truncations.lossy().size() - 1))
                 && partition.contract().cleanupPolicy() == CleanupPolicy.DELETE
-                && records.rowsAt(offset - 1)
-                        .intStream()
-                        .anyMatch(row -> partition.survived(row) && records.invoked(row) > truncation.latestEvent());
+                && partition.survivorAt(offset - 1).stream()
+                        .anyMatch(row -> records.invoked(row) > truncation.latestEvent());
     }
 
     /**

@@ -176,10 +176,15 @@ public final class ClusterTimeline {
 
     /** Returns the timeline of a partition. If it was not observed, its only election is an unobserved one. */
     public PartitionTimeline partition(String name) {
-        return partitions.computeIfAbsent(name, unused -> {
-            ObservedPartition reports = observed.getOrDefault(name, new ObservedPartition(name));
-            return new PartitionTimeline(reports, bounds.isrKeptUntil(reports), replicas.inEventOrder(name), nodes());
-        });
+        // Without any report, a timeline is quickly built, and not worth the memory.
+        return observed.containsKey(name) || !replicas.inEventOrder(name).isEmpty()
+                ? partitions.computeIfAbsent(name, this::timeline)
+                : timeline(name);
+    }
+
+    private PartitionTimeline timeline(String name) {
+        ObservedPartition reports = observed.getOrDefault(name, new ObservedPartition(name));
+        return new PartitionTimeline(reports, bounds.isrKeptUntil(reports), replicas.inEventOrder(name), nodes());
     }
 
     /**

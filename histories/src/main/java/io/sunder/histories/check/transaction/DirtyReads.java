@@ -11,6 +11,7 @@ import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.BitSet;
 import java.util.Optional;
 
 /**
@@ -35,21 +36,14 @@ public final class DirtyReads {
 
     public static void check(PartitionCheck partition, Report report) {
         DirtyReads check = new DirtyReads(partition, report);
+        BitSet examined = new BitSet(0);
         for (int row = 0; row < check.records.size(); row++) {
-            if (check.records.wasRead(row) && check.isFirstReadCopy(row)) {
+            // Of the copies of a value, the first one that was read stands for all.
+            if (check.records.wasRead(row) && !examined.get(check.records.original(row))) {
+                examined.set(check.records.original(row));
                 check.read(row);
             }
         }
-    }
-
-    private boolean isFirstReadCopy(int row) {
-        return !records.isCopy(row)
-                || records.occurrences(row)
-                                .intStream()
-                                .filter(records::wasRead)
-                                .findFirst()
-                                .orElseThrow()
-                        == row;
     }
 
     private void read(int row) {
