@@ -14,6 +14,7 @@ import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.files.FolderKind;
+import io.sunder.harness.io.files.StoredFormat;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  */
 public final class Merge {
     private static final String MARKER = "merged.json";
+    private static final StoredFormat FORMAT = new StoredFormat("sunder-merge", 1);
 
     private final List<Shard> shards;
     private final ShardFile first;
@@ -183,9 +185,9 @@ public final class Merge {
     }
 
     private void copyInto(Path path, CampaignDirectory directory, Baseline baseline) throws IOException {
-        JsonFile.write(
-                path.resolve(MARKER),
-                shards.stream().map(shard -> shard.path.toString()).toList());
+        List<String> sources =
+                shards.stream().map(shard -> shard.path.toString()).toList();
+        JsonFile.write(path.resolve(MARKER), FORMAT, Map.of("shards", sources));
         RunStore runs = directory.runs();
         runs.removeAllBut(List.of());
         List<RunSummary> all = new ArrayList<>();

@@ -1,7 +1,9 @@
 package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.runs.JsonFile;
+import io.sunder.harness.campaign.runs.Migrations;
 import io.sunder.harness.campaign.summary.CampaignPlan;
+import io.sunder.harness.io.files.StoredFormat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import java.util.OptionalInt;
 public record ShardFile(
         WorkShard shard, CampaignPlan plan, Optional<String> hunted, List<String> untested, OptionalInt ended) {
     static final String NAME = "shard.json";
+    private static final StoredFormat FORMAT = new StoredFormat("sunder-shard", 1, Migrations::shard);
 
     public ShardFile {
         if (hunted.isEmpty() && plan.entries().isEmpty()) {
@@ -42,10 +45,10 @@ public record ShardFile(
 
     /** Returns the file in a directory, or empty if there is none. */
     public static Optional<ShardFile> read(Path directory) {
-        return JsonFile.read(directory.resolve(NAME), ShardFile.class);
+        return JsonFile.read(directory.resolve(NAME), FORMAT, ShardFile.class);
     }
 
     public void write(Path directory) {
-        JsonFile.write(directory.resolve(NAME), this);
+        JsonFile.write(directory.resolve(NAME), FORMAT, this);
     }
 }

@@ -2,6 +2,7 @@ package io.sunder.harness.scenario;
 
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.io.files.StoredFormat;
 import io.sunder.harness.io.yaml.YamlValue;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.stream.Collectors;
  * @param run the run's settings outside the scenario
  */
 public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, String> run) {
+    /** The version of the run directory, which {@code run} names. It also stands for the files without their own. */
+    public static final StoredFormat FORMAT = new StoredFormat("sunder-run", 1);
+
     /** The key under which a scenario with steps keeps its planned {@code faults} and limits. */
     public static final String STEPS = "planned-steps";
 
@@ -42,6 +46,11 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
         YamlValue run = root.map().get("run");
         if (run == null) {
             throw root.error("the key 'run' is missing: this is not a recorded schedule that can be replayed");
+        }
+        try {
+            FORMAT.require(source, run.strings().getOrDefault(StoredFormat.FIELD, FORMAT.toString()));
+        } catch (IllegalArgumentException e) {
+            throw run.error(String.valueOf(e.getMessage()));
         }
         return new RecordedSchedule(
                 ScenarioFile.scenario(root, false), ScenarioFile.scenario(root, true), run.strings());

@@ -175,9 +175,6 @@ public final class ScenarioSyntax {
                     RequirementsSyntax.REQUIRE,
                     "Guarantees that must hold whatever the settings allow, as in [no-duplicates]. By default no record may be lost, and no consumer may go back; 'contract' removes that default."),
             key("contract", RequirementsSyntax.CONTRACT, "Settings that the checks assume, as in {acks: all}."),
-            rejected(
-                    "claim",
-                    "has been replaced; write guarantees under 'require', and settings to assume under 'contract'"),
             key("expect", ExpectedVerdict.SYNTAX, "The verdict with which a run passes.")
                     .orElse("valid"),
             key(ReproducedBug.KEY, ReproducedBug.SYNTAX, "The bug that the scenario shows with its target and seed."),

@@ -55,7 +55,6 @@ class ScenarioErrorsTest {
             contract: {acks: every}                                | acks must be one of 0, 1, all
             require: [durable]                                    | is not a guarantee; expected durability
             require: [acks=all]                                 | is a setting, not a guarantee
-            claim: [durability]                                 | write guarantees under 'require'
             expect: {invalid: [monotonic-read]}                 | did you mean 'monotonic-reads'?
             """)
     void aCommonMistakeGetsTheRightForm(String text, String advice) {

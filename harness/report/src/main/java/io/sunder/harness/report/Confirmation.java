@@ -1,7 +1,7 @@
 package io.sunder.harness.report;
 
 import io.sunder.harness.io.files.AtomicFile;
-import io.sunder.harness.io.files.StateFile;
+import io.sunder.harness.io.files.StoredFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +10,7 @@ import java.util.List;
 /** The file {@value #FILE} of a simulated run: how often its finding has shown in replays on real nodes. */
 public record Confirmation(List<ConfirmationAttempt> attempts) {
     public static final String FILE = "confirmation.json";
+    private static final StoredFormat FORMAT = new StoredFormat("sunder-confirmation", 1);
 
     /**
      * The replays that looked for one symptom on one kind of nodes.
@@ -38,8 +39,7 @@ public record Confirmation(List<ConfirmationAttempt> attempts) {
 
     /** Returns the confirmation in a run directory, which has no attempts if there is no file. */
     public static Confirmation read(Path runDirectory) throws IOException {
-        return StateFile.readJson(runDirectory.resolve(FILE), Confirmation.class)
-                .orElse(new Confirmation(List.of()));
+        return FORMAT.read(runDirectory.resolve(FILE), Confirmation.class).orElse(new Confirmation(List.of()));
     }
 
     /** Returns a copy with more replays, which are added to earlier ones of the same nodes and symptom. */
@@ -67,6 +67,6 @@ public record Confirmation(List<ConfirmationAttempt> attempts) {
     }
 
     public void write(Path runDirectory) throws IOException {
-        AtomicFile.writeJson(runDirectory.resolve(FILE), this);
+        AtomicFile.writeJson(runDirectory.resolve(FILE), FORMAT.document(this));
     }
 }

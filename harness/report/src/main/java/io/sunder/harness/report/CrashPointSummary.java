@@ -1,12 +1,11 @@
 package io.sunder.harness.report;
 
-import io.sunder.harness.io.files.StateFile;
+import io.sunder.harness.io.files.StoredFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The result of trying the crash points of a run, which is saved with that run.
@@ -22,6 +21,7 @@ public record CrashPointSummary(
     public static final String DIRECTORY = "crash-points";
 
     private static final String FILE = "summary.json";
+    private static final StoredFormat FORMAT = new StoredFormat("sunder-crash-points", 1);
 
     /**
      * Successive points at which a crash is unsafe.
@@ -41,7 +41,7 @@ public record CrashPointSummary(
 
     /** Returns the summary in a run directory, if it has one. */
     public static Optional<CrashPointSummary> read(Path run) throws IOException {
-        return StateFile.readJson(file(run), CrashPointSummary.class);
+        return FORMAT.read(file(run), CrashPointSummary.class);
     }
 
     public static Path file(Path run) {
@@ -49,7 +49,7 @@ public record CrashPointSummary(
     }
 
     public String json() {
-        return JsonMapper.shared().writeValueAsString(this);
+        return FORMAT.document(this).toString();
     }
 
     /** Returns the lines for the terminal that follow the headline. */

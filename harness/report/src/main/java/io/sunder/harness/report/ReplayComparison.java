@@ -2,6 +2,7 @@ package io.sunder.harness.report;
 
 import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.io.files.StateFile;
+import io.sunder.harness.io.files.StoredFormat;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  */
 public record ReplayComparison(boolean exact, List<String> differences) {
     public static final String FILE = "replay.json";
+    private static final StoredFormat FORMAT = new StoredFormat("sunder-replay-comparison", 1);
 
     public ReplayComparison {
         differences = List.copyOf(differences);
@@ -92,10 +94,10 @@ public record ReplayComparison(boolean exact, List<String> differences) {
 
     /** Returns the result of a run's automatic replay, if it had one. */
     public static Optional<ReplayComparison> read(Path runDirectory) throws IOException {
-        return StateFile.readJson(runDirectory.resolve(FILE), ReplayComparison.class);
+        return FORMAT.read(runDirectory.resolve(FILE), ReplayComparison.class);
     }
 
     public void write(Path runDirectory) throws IOException {
-        AtomicFile.writeJson(runDirectory.resolve(FILE), this);
+        AtomicFile.writeJson(runDirectory.resolve(FILE), FORMAT.document(this));
     }
 }

@@ -1,7 +1,7 @@
 package io.sunder.harness.report;
 
 import io.sunder.harness.io.files.AtomicFile;
-import io.sunder.harness.io.files.StateFile;
+import io.sunder.harness.io.files.StoredFormat;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -24,6 +24,7 @@ import java.util.TreeMap;
 public record SimulationRecord(
         long seed, SimulationTotals totals, String historyHash, SortedMap<String, String> builds) {
     public static final String FILE = "simulation.json";
+    private static final StoredFormat FORMAT = new StoredFormat("sunder-simulation", 1);
 
     /** The file with the steps of the simulation, which {@code StepReader} reads. */
     public static final String STEPS = "steps.bin";
@@ -46,10 +47,10 @@ public record SimulationRecord(
 
     /** Returns the record in a run directory, or empty if the run was not simulated. */
     public static Optional<SimulationRecord> read(Path runDirectory) throws IOException {
-        return StateFile.readJson(runDirectory.resolve(FILE), SimulationRecord.class);
+        return FORMAT.read(runDirectory.resolve(FILE), SimulationRecord.class);
     }
 
     public void write(Path runDirectory) throws IOException {
-        AtomicFile.writeJson(runDirectory.resolve(FILE), this);
+        AtomicFile.writeJson(runDirectory.resolve(FILE), FORMAT.document(this));
     }
 }

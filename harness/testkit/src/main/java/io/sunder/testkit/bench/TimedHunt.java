@@ -11,6 +11,7 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.FolderKind;
 import io.sunder.harness.io.files.Ownership;
+import io.sunder.harness.io.files.StoredFormat;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.Scenario;
@@ -39,6 +40,7 @@ final class TimedHunt {
     static final String NONE = "none";
 
     private static final String OUTCOME_FILE = "outcome.json";
+    static final StoredFormat FORMAT = new StoredFormat("sunder-timed-hunt", 1);
 
     /**
      * The content of {@code outcome.json}.
@@ -98,7 +100,7 @@ final class TimedHunt {
 
     /** Returns the outcome that was saved in a hunt's directory. */
     static Optional<Outcome> saved(Path directory) {
-        return JsonFile.read(directory.resolve(OUTCOME_FILE), Outcome.class);
+        return JsonFile.read(directory.resolve(OUTCOME_FILE), FORMAT, Outcome.class);
     }
 
     /** Runs the hunt from its start, and saves its outcome unless it is stopped. */
@@ -111,7 +113,7 @@ final class TimedHunt {
         }
         Outcome outcome = hit.orElse(new Outcome(List.of(), spent, episodes.get(), effective.get(), untraced.get()));
         if (!runs.isStopped()) {
-            JsonFile.write(settings.directory().resolve(OUTCOME_FILE), outcome);
+            JsonFile.write(settings.directory().resolve(OUTCOME_FILE), FORMAT, outcome);
         }
         return outcome;
     }

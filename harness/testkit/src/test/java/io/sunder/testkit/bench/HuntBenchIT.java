@@ -70,6 +70,7 @@ class HuntBenchIT {
             JsonFile.write(
                     Files.createDirectory(folder.resolve(defect + "-seed" + seed + "-jobs2-1200s"))
                             .resolve("outcome.json"),
+                    TimedHunt.FORMAT,
                     new Outcome(
                             hit ? List.of("lost-write") : List.of(), new SearchCost(cpu.dividedBy(2), cpu), 7, 3, 0));
         }

@@ -3,6 +3,7 @@ package io.sunder.harness.campaign.runs;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.files.StateFile;
+import io.sunder.harness.io.files.StoredFormat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Map;
  */
 public final class JobFile {
     public static final String NAME = "job.json";
+    private static final StoredFormat FORMAT = new StoredFormat("sunder-job", 1);
 
     private final Path directory;
     private final Path file;
@@ -35,7 +37,7 @@ public final class JobFile {
 
     /** Returns the saved identities by name. */
     public Map<String, JobIdentity> read() {
-        return JsonFile.read(file, Content.class).map(Content::jobs).orElse(Map.of());
+        return JsonFile.read(file, FORMAT, Content.class).map(Content::jobs).orElse(Map.of());
     }
 
     /**
@@ -63,7 +65,7 @@ public final class JobFile {
 
     /** Replaces all saved identities. */
     public void write(Map<String, JobIdentity> jobs) {
-        JsonFile.write(file, new Content(jobs));
+        JsonFile.write(file, FORMAT, new Content(jobs));
     }
 
     public void clear() {

@@ -5,6 +5,7 @@ import io.sunder.harness.campaign.runs.RunSummary.Liveness;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.files.StateFile;
+import io.sunder.harness.io.files.StoredFormat;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.ProvenanceJson;
@@ -38,6 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ResultFile {
     private static final JsonMapper JSON = new JsonMapper();
+    private static final StoredFormat FORMAT = new StoredFormat("sunder-result", 1, Migrations::result);
 
     private final Path file;
 
@@ -170,7 +172,7 @@ public final class ResultFile {
 
     private RunSummary parse(String line, int number) {
         try {
-            return fromJson(JSON.readTree(line));
+            return fromJson(FORMAT.current(file, JSON.readTree(line)));
         } catch (StreamReadException e) {
             // Jackson's message may refer to a position in an unnamed source.
             throw corrupt(number, "not JSON", e);
@@ -224,7 +226,7 @@ public final class ResultFile {
     }
 
     private static String line(RunSummary result) {
-        return toJson(result) + "\n";
+        return FORMAT.document(toJson(result)) + "\n";
     }
 
     /** Returns the object that {@link #fromJson} reads. */

@@ -75,12 +75,13 @@ public record SavedRun(
     public static SavedRun open(String name, Path store, TrustPolicy trust, Overrides overrides) {
         RunDirectory run = find(name, store);
         String text = ScenarioFile.text(run.schedule());
-        RecordedSchedule recorded = RecordedSchedule.read(run.schedule().toString(), text);
+        String current = Migrations.scenario(run.schedule().toString(), text);
+        RecordedSchedule recorded = RecordedSchedule.read(run.schedule().toString(), current);
         trust.require(run.schedule().toString(), text, ScheduleFile.privileges(recorded));
         Optional<Scenario> simulated = ScheduleFile.runtime(recorded.run()).replaysExactly()
                 ? Optional.of(requestedScenario(run, trust, overrides))
                 : Optional.empty();
-        RecordedSchedule changed = RecordedSchedule.read(run.schedule().toString(), text, overrides);
+        RecordedSchedule changed = RecordedSchedule.read(run.schedule().toString(), current, overrides);
         boolean modified =
                 !changed.concrete().withoutSecrets().equals(recorded.concrete().withoutSecrets());
         return new SavedRun(run.path(), changed, HistoryCheck.check(run.history()), simulated, modified);
@@ -89,8 +90,9 @@ public record SavedRun(
     private static Scenario requestedScenario(RunDirectory run, TrustPolicy trust, Overrides overrides) {
         String source = run.scenario().toString();
         String text = ScenarioFile.text(run.scenario());
-        trust.require(source, text, Privileges.of(ScenarioFile.parse(source, text)));
-        return ScenarioFile.parse(source, text, overrides);
+        String current = Migrations.scenario(source, text);
+        trust.require(source, text, Privileges.of(ScenarioFile.parse(source, current)));
+        return ScenarioFile.parse(source, current, overrides);
     }
 
     /** Opens a run that was made here or has no privileges. */

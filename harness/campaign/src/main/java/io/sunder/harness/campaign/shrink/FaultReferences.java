@@ -1,5 +1,6 @@
 package io.sunder.harness.campaign.shrink;
 
+import io.sunder.harness.campaign.runs.YamlText;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.nemesis.ScheduleEntry;
 import io.sunder.harness.io.yaml.YamlValue;

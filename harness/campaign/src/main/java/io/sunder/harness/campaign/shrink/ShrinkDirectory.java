@@ -4,6 +4,7 @@ import io.sunder.harness.campaign.runs.JobFile;
 import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunStore;
+import io.sunder.harness.campaign.runs.YamlText;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;

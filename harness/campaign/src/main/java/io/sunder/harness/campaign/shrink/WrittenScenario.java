@@ -1,6 +1,8 @@
 package io.sunder.harness.campaign.shrink;
 
+import io.sunder.harness.campaign.runs.Migrations;
 import io.sunder.harness.campaign.runs.SavedRun;
+import io.sunder.harness.campaign.runs.YamlText;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.yaml.DurationText;
@@ -97,9 +99,10 @@ public final class WrittenScenario {
             return Optional.empty();
         }
         String saved = ScenarioFile.text(directory.scenario());
-        Scenario requested = ScenarioFile.parse(directory.scenario().toString(), saved);
+        String current = Migrations.scenario(directory.scenario().toString(), saved);
+        Scenario requested = ScenarioFile.parse(directory.scenario().toString(), current);
         trust.require(directory.scenario().toString(), saved, Privileges.of(requested));
-        String text = Files.isRegularFile(directory.written()) ? ScenarioFile.text(directory.written()) : saved;
+        String text = Files.isRegularFile(directory.written()) ? ScenarioFile.text(directory.written()) : current;
         return of(text, requested, run.schedule().concrete());
     }
 

@@ -1,9 +1,11 @@
 package io.sunder.harness.campaign.summary;
 
 import io.sunder.harness.campaign.runs.JsonFile;
+import io.sunder.harness.campaign.runs.Migrations;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
+import io.sunder.harness.io.files.StoredFormat;
 import io.sunder.harness.report.HtmlTemplates;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -27,6 +29,7 @@ import java.util.stream.Stream;
  */
 public record CampaignTrend(List<TrendEntry> earlier, List<TrendEntry> own) {
     private static final String FILE = "nights.json";
+    private static final StoredFormat FORMAT = new StoredFormat("sunder-nights", 1, Migrations::nights);
 
     /** The trend of a directory without results. */
     public static final CampaignTrend EMPTY = new CampaignTrend(List.of(), List.of());
@@ -63,11 +66,12 @@ public record CampaignTrend(List<TrendEntry> earlier, List<TrendEntry> own) {
      * @throws RunException if the file cannot be read
      */
     public static CampaignTrend read(Path directory) {
-        return JsonFile.read(directory.resolve(FILE), CampaignTrend.class).orElse(EMPTY);
+        return JsonFile.read(directory.resolve(FILE), FORMAT, CampaignTrend.class)
+                .orElse(EMPTY);
     }
 
     public void write(Path directory) {
-        JsonFile.write(directory.resolve(FILE), this);
+        JsonFile.write(directory.resolve(FILE), FORMAT, this);
     }
 
     /** Returns the trend for a new campaign in the same directory: the current results become earlier ones. */

@@ -2,6 +2,7 @@ package io.sunder.harness.io.files;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.sunder.harness.error.UsageException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import org.apache.commons.io.function.IOFunction;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -41,7 +43,7 @@ public final class StateFile {
     /**
      * Returns the parsed content of a file, or empty if it does not exist.
      *
-     * @param parser any exception that it throws means that the file is damaged
+     * @param parser any exception that it throws, other than a {@link UsageException}, means that the file is damaged
      */
     public static <T> Optional<T> read(Path file, IOFunction<byte[], T> parser) throws IOException {
         if (!exists(file)) {
@@ -50,6 +52,8 @@ public final class StateFile {
         byte[] content = Files.readAllBytes(file);
         try {
             return Optional.of(parser.apply(content));
+        } catch (UsageException e) {
+            throw e;
         } catch (IOException | RuntimeException e) {
             throw new IOException(file + " is damaged: " + reason(e), e);
         }
@@ -60,11 +64,6 @@ public final class StateFile {
         return read(file, content -> new String(content, StandardCharsets.UTF_8));
     }
 
-    /** Returns the value in a JSON file, or empty if the file does not exist. See {@link #json}. */
-    public static <T> Optional<T> readJson(Path file, Class<T> type) throws IOException {
-        return read(file, content -> json(content, type));
-    }
-
     /** Parses JSON in which neither the document, nor a required field, nor an element may be null. */
     public static <T> T json(byte[] content, Class<T> type) throws IOException {
         T value = JSON.readValue(content, type);
@@ -72,6 +71,11 @@ public final class StateFile {
             throw new IOException("it contains only null");
         }
         return value;
+    }
+
+    /** Binds a document, with the rules of {@link #json}. */
+    static <T> T value(JsonNode document, Class<T> type) {
+        return JSON.treeToValue(document, type);
     }
 
     private static String reason(Exception error) {

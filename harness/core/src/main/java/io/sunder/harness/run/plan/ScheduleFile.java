@@ -146,6 +146,7 @@ public final class ScheduleFile {
     private static Map<String, Object> runEntries(RunSettings settings) {
         ImageSettings images = settings.images();
         return YamlMapping.of(
+                "format", RecordedSchedule.FORMAT.toString(),
                 "runtime", settings.runtime().name(),
                 "toxiproxy", settings.engine().text(),
                 "ready-timeout", settings.readyTimeout(),

@@ -1,6 +1,7 @@
 package io.sunder.extension.hunt.coverage;
 
 import io.sunder.harness.campaign.runs.JsonFile;
+import io.sunder.harness.io.files.StoredFormat;
 import io.sunder.harness.runtime.process.InstrumentedJar;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -40,6 +41,7 @@ record ChangedLines(
         Map<Long, String> scenarios) {
 
     private static final String FILE = "changed-lines.json";
+    private static final StoredFormat FORMAT = new StoredFormat("sunder-changed-lines", 1);
     private static final Predicate<String> CLIENT_CLASS =
             Pattern.compile("org/apache/kafka/(clients|common)/.*\\.class").asMatchPredicate();
 
@@ -139,10 +141,10 @@ record ChangedLines(
     }
 
     static Optional<ChangedLines> read(Path hunt) {
-        return JsonFile.read(hunt.resolve(FILE), ChangedLines.class);
+        return JsonFile.read(hunt.resolve(FILE), FORMAT, ChangedLines.class);
     }
 
     void write(Path hunt) {
-        JsonFile.write(hunt.resolve(FILE), this);
+        JsonFile.write(hunt.resolve(FILE), FORMAT, this);
     }
 }

@@ -4,6 +4,7 @@ import io.sunder.harness.campaign.runs.JsonFile;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.files.CacheDirectory;
+import io.sunder.harness.io.files.StoredFormat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -23,6 +24,8 @@ record ReferenceCache(List<Entry> scenarios) {
 
     /** The variable that names the directory of these files. The default is in Sunder's cache. */
     static final String VARIABLE = "SUNDER_REFERENCE_CACHE";
+
+    private static final StoredFormat FORMAT = new StoredFormat("sunder-reference", 1);
 
     private static final int MAX_SCENARIOS = 500;
 
@@ -51,7 +54,7 @@ record ReferenceCache(List<Entry> scenarios) {
 
     /** Throws {@link RunException} if the file is damaged. */
     static ReferenceCache read(Path file) {
-        return JsonFile.read(file, ReferenceCache.class).orElse(new ReferenceCache(List.of()));
+        return JsonFile.read(file, FORMAT, ReferenceCache.class).orElse(new ReferenceCache(List.of()));
     }
 
     /** Returns the runs of a scenario on the reference, from the job that has the most. */
@@ -89,6 +92,6 @@ record ReferenceCache(List<Entry> scenarios) {
         RunException.wrapIo(
                 file + " cannot be written",
                 () -> Files.createDirectories(file.toAbsolutePath().getParent()));
-        JsonFile.write(file, new ReferenceCache(all));
+        JsonFile.write(file, FORMAT, new ReferenceCache(all));
     }
 }

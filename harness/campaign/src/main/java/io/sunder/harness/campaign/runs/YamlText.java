@@ -1,4 +1,4 @@
-package io.sunder.harness.campaign.shrink;
+package io.sunder.harness.campaign.runs;
 
 import io.sunder.harness.io.yaml.YamlValue;
 import java.util.List;
@@ -12,33 +12,33 @@ import java.util.stream.Stream;
  * are named by their {@linkplain YamlValue#path paths}. Immutable; an edit whose result is not YAML throws a {@link
  * io.sunder.harness.error.ScenarioException}.
  */
-final class YamlText {
+public final class YamlText {
     private final String text;
     private final YamlValue root;
 
     /** A value in a mapping or a list. In a mapping, its {@code head} is its key; in a list, it is the value. */
     private record Member(YamlValue parent, YamlValue head, YamlValue value) {}
 
-    YamlText(String text) {
+    public YamlText(String text) {
         this.text = text.endsWith("\n") ? text : text + "\n";
         this.root = YamlValue.parse("scenario.yaml", this.text);
     }
 
-    String text() {
+    public String text() {
         return text;
     }
 
-    YamlValue root() {
+    public YamlValue root() {
         return root;
     }
 
     /** Returns all values inside a value, in the order of the file. */
-    static Stream<YamlValue> inside(YamlValue value) {
+    public static Stream<YamlValue> inside(YamlValue value) {
         return descendants(value).map(Member::value);
     }
 
     /** Returns whether the file has an alias, whose position is that of an earlier value. */
-    boolean hasAlias() {
+    public boolean hasAlias() {
         List<Integer> starts = inside(root).map(this::start).toList();
         long scalars = inside(root).filter(YamlText::isScalar).count();
         return inside(root)
@@ -50,31 +50,31 @@ final class YamlText {
                 || IntStream.range(1, starts.size()).anyMatch(i -> starts.get(i) < starts.get(i - 1));
     }
 
-    static boolean isScalar(YamlValue value) {
+    public static boolean isScalar(YamlValue value) {
         return !value.isMap() && !value.isList();
     }
 
     /** Returns a value as it is written. */
-    String source(YamlValue value) {
+    public String source(YamlValue value) {
         return text.substring(start(value), end(value));
     }
 
     /** Returns whether a value is an item of a list in brackets. */
-    boolean isInBrackets(YamlValue value) {
+    public boolean isInBrackets(YamlValue value) {
         return find(value)
                 .filter(member -> text.charAt(start(member.parent)) == '[')
                 .isPresent();
     }
 
     /** Replaces the value that has the path of this one, if there is one. */
-    YamlText replace(YamlValue value, String source) {
+    public YamlText replace(YamlValue value, String source) {
         return find(value)
                 .map(member -> splice(start(member.value), end(member.value), source))
                 .orElse(this);
     }
 
     /** Sets a key of the mapping that has the path of this one. A new key is added after the others. */
-    YamlText with(YamlValue mapping, String key, String source) {
+    public YamlText with(YamlValue mapping, String key, String source) {
         YamlValue own = find(mapping).map(Member::value).orElse(root);
         YamlValue existing = own.map().get(key);
         if (existing != null) {
@@ -95,7 +95,7 @@ final class YamlText {
      * Returns this file with each value that has changed from {@code before} to {@code after}. Lists of mappings are
      * left as they are, and nothing is removed.
      */
-    YamlText withChanges(YamlText before, YamlText after) {
+    public YamlText withChanges(YamlText before, YamlText after) {
         return withChanges(after.root, before, after);
     }
 
@@ -124,7 +124,7 @@ final class YamlText {
      * Removes the value that has the path of this one, with its key and its comments. Also removes a mapping or a list
      * that would be left empty.
      */
-    YamlText without(YamlValue value) {
+    public YamlText without(YamlValue value) {
         return find(value).map(this::without).orElse(this);
     }
 
