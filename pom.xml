@@ -826,6 +826,7 @@
               <dependency>io.sunder:*:pom</dependency>
               <dependency>eu.maveniverse.maven.mima.runtime</dependency>
               <dependency>com.deque.html.axe-core</dependency>
+              <dependency>org.duckdb</dependency>
             </ignoredUnusedDeclaredDependencies>
           </configuration>
         </plugin>

@@ -5,10 +5,9 @@ import static io.sunder.histories.convert.CsvOperation.NONE;
 import io.sunder.histories.convert.CsvOperation.Line;
 import io.sunder.histories.convert.merge.RowWriter;
 import io.sunder.histories.history.EventType;
-import io.sunder.histories.history.HistoryHeader;
-import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.event.EventJson;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.Event;
-import io.sunder.histories.history.read.HistoryReader;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.history.read.OpenOperation;
 import io.sunder.histories.history.read.Rows;
@@ -25,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import tools.jackson.core.JsonParser;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -42,8 +40,11 @@ final class CsvExport implements Rows.Handler {
     private final StringWriter text = new StringWriter();
     private final RowWriter asText = new RowWriter(text);
     private final EventLines events = new EventLines();
-    private final HistoryReader.OpenOperations operations = new HistoryReader.OpenOperations();
     private final Map<Long, String> invocations = new HashMap<>();
+    private long lastIndex = -1;
+
+    /** Why an event of another tool has no usable index. Its line would have no place in an import. */
+    private Optional<String> unplaced = Optional.empty();
 
     private CsvExport(CsvTable out) {
         this.out = out;
@@ -53,7 +54,10 @@ final class CsvExport implements Rows.Handler {
     static Optional<String> export(HistorySource source, Writer out) throws IOException {
         CsvExport export = new CsvExport(new CsvTable(out, CsvOperation.COLUMNS));
         Optional<String> truncation = Rows.forEach(source, export);
-        export.operations.open().stream()
+        export.unplaced
+                .map(why -> EventJson.row(MissingEvidence.of("an event", why), export.lastIndex + 1))
+                .ifPresent(note -> export.writeDetails("event", RowWriter.json(note)));
+        export.events.operations.open().stream()
                 .sorted(Comparator.comparingLong(OpenOperation::invokeIndex))
                 .forEach(operation -> export.write(operation, new Event(), ""));
         export.out.end();
@@ -66,12 +70,17 @@ final class CsvExport implements Rows.Handler {
         asText.row(row);
         String json = text.getBuffer().substring(0, text.getBuffer().length() - 1);
         if (first && EventLines.tree(json).has("format")) {
-            requireValid(EventLines.tree(json));
+            events.header(EventLines.tree(json));
             writeDetails("header", json);
             return;
         }
         Event event = events.parse(json);
-        OpenOperation operation = operations.accept(event);
+        OpenOperation operation = events.operations.accept(event);
+        if (event.index() <= lastIndex) {
+            unplaced = event.error();
+            return;
+        }
+        lastIndex = event.index();
         if (operation == null) {
             writeDetails("event", json);
         } else if (event.type() == EventType.INVOKE) {
@@ -79,14 +88,6 @@ final class CsvExport implements Rows.Handler {
             invocations.put(event.process(), json);
         } else {
             write(operation, event, json);
-        }
-    }
-
-    private static void requireValid(JsonNode header) {
-        try {
-            HistoryHeader.ofJson(header);
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new MalformedEventException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -153,7 +154,9 @@ final class CsvExport implements Rows.Handler {
         }
         ObjectNode fields = EventLines.tree(actual);
         EventLines.tree(implied).forEachEntry((field, content) -> {
-            if (RowWriter.json(content).equals(fields.has(field) ? RowWriter.json(fields.get(field)) : "")) {
+            if (!fields.has(field) && !field.equals("time")) {
+                fields.putNull(field);
+            } else if (RowWriter.json(content).equals(fields.has(field) ? RowWriter.json(fields.get(field)) : "")) {
                 fields.remove(field);
             }
         });

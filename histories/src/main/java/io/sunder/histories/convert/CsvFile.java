@@ -112,7 +112,10 @@ final class CsvFile {
             throw new MalformedEventException("expected " + positions.size() + " columns, found " + row.size());
         }
         switch (cell("operation")) {
-            case "header" -> header = Optional.of(EventLines.tree(cell("details")));
+            case "header" -> {
+                header = Optional.of(EventLines.tree(cell("details")));
+                parser.header(header.get());
+            }
             case "event" -> addEvent(cell("details"));
             case "send" -> addRecord(false);
             case "read" -> addRecord(true);
@@ -140,7 +143,13 @@ final class CsvFile {
         String json = cell.startsWith("{") && EventLines.isPrintableAscii(cell)
                 ? cell
                 : RowWriter.json(EventLines.tree(cell));
-        long index = parser.parse(json).index();
+        long index;
+        try {
+            index = parser.parse(json).index();
+        } catch (MalformedEventException e) {
+            // Whether it is an error depends on the header, which may come later.
+            index = EventLines.tree(json).path("index").asLong(NONE);
+        }
         requireUnused(index);
         details.put(index, json);
     }

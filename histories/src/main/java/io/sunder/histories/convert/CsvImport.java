@@ -10,7 +10,6 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.event.MissingEvidence;
-import io.sunder.histories.history.read.HistoryReader;
 import io.sunder.histories.history.read.HistorySource;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -66,11 +65,11 @@ final class CsvImport extends ImportFormat {
     /** Validates each event, and passes it on. */
     private static void forEachEvent(HistorySource source, CsvFile file, long[] indexes, Consumer<String> next) {
         EventLines parser = new EventLines();
-        HistoryReader.OpenOperations open = new HistoryReader.OpenOperations();
+        file.header().ifPresent(parser::header);
         for (long index : indexes) {
             try {
                 String json = file.event(index);
-                open.accept(parser.parse(json));
+                parser.operations.accept(parser.parse(json));
                 next.accept(json);
             } catch (MalformedEventException e) {
                 throw source.error(0, "the event with index " + index + ": " + e.getMessage());

@@ -1,8 +1,10 @@
 package io.sunder.histories.convert;
 
+import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.EventParser;
+import io.sunder.histories.history.read.HistoryReader;
 import io.sunder.histories.history.read.PartitionIds;
 import io.sunder.histories.history.read.Rows;
 import io.sunder.histories.history.read.ValueIds;
@@ -10,14 +12,27 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Parses events that are held as lines of JSON, because building a tree for each would take most of the time. */
 final class EventLines {
     final PartitionIds partitions = new PartitionIds();
     final ValueIds values = new ValueIds();
+    final HistoryReader.OpenOperations operations = new HistoryReader.OpenOperations();
     private final EventParser parser = new EventParser(Rows.MAPPER, partitions, values);
     private final Event event = new Event();
+
+    /** Sets the header, which decides what becomes of an event that cannot be used. */
+    void header(JsonNode json) {
+        try {
+            HistoryHeader header = HistoryHeader.ofJson(json);
+            parser.header(header);
+            operations.header(header);
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw new MalformedEventException(String.valueOf(e.getMessage()));
+        }
+    }
 
     /** Parses a JSON object in ASCII. The next call overwrites the result. */
     Event parse(String json) {

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The CSV of an export can be imported, with or without its details. */
 class CsvImportTest {
@@ -61,6 +63,32 @@ class CsvImportTest {
         Path file = Files.writeString(folder.resolve("odd.jsonl"), history);
 
         assertEquals(history, ImportedLogs.of(folder, "odd.csv", csv(file)).text());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{:index 3, :process 2, :type :ok, :f :poll, :value [[:poll]]}",
+                "{:index 3, :process 1, :type :ok, :f :send}",
+                "{:index 3, :process 1, :f :send, :value [[:send 0 [0 5]]]}",
+                "{:process 1, :type :ok, :f :send, :value [[:send 0 [0 5]]]}"
+            })
+    void anEventOfJepsenThatCannotBeUsedStaysSo(String odd) throws IOException {
+        Path file = Files.writeString(folder.resolve("odd.edn"), """
+                {:index 0, :process 1, :type :invoke, :f :send, :value [[:send 0 5]]}
+                {:index 1, :process 2, :type :invoke, :f :poll, :value [[:poll]]}
+                {:index 2, :process 3, :type :invoke, :f :send, :value [[:send 0 6]]}
+                %s
+                {:index 4, :process 3, :type :ok, :f :send, :value [[:send 0 [1 6]]]}
+                {:index 5, :process 3, :type :invoke, :f :poll, :value [[:poll]]}
+                {:index 6, :process 3, :type :ok, :f :poll, :value [[:poll {0 [[0 5] [1 6]]}]]}
+                """.formatted(odd));
+        Verdict original = HistoryCheck.check(file);
+
+        Verdict imported = run(csv(file)).verdict();
+
+        assertEquals(original.outcome(), imported.outcome());
+        assertEquals(original.guarantees().records(), imported.guarantees().records());
     }
 
     @Test

@@ -77,7 +77,7 @@ class SpreadsheetTest {
         StringBuilder history = new StringBuilder("{\"format\":\"sunder-history/1\"}\n");
         String event = "{\"index\":%d,\"time\":%1$d,\"process\":1,\"type\":\"%s\",\"f\":\"%s\",\"value\":[%s]}\n";
         for (int index = 0; index < 80; index += 4) {
-            String partition = text.get().replaceAll("(?i)dc8", "004");
+            String partition = text.get().replaceAll("(?i)dc8", "0A0");
             String value =
                     random.nextInt(4) == 0 ? String.valueOf(random.nextLong() >> random.nextInt(64)) : text.get();
             String records = "[" + random.nextInt(3) + "," + value + "],[" + random.nextInt(3) + "," + text.get() + "]";

@@ -44,9 +44,10 @@ class GuideQueriesTest {
                 Statement sql = connection.createStatement()) {
             sql.execute("SET file_search_path = '" + folder + "'");
             assertThat(queries).hasSize(3);
-            assertThat(rows(sql, queries.get(0))).containsExactly("?");
-            assertThat(rows(sql, queries.get(1))).containsExactly("?");
-            assertThat(rows(sql, queries.get(2))).containsExactly("?");
+            assertThat(rows(sql, queries.get(0))).containsExactly("orders-0 1 2 producer 1 0.003 consumer 20");
+            assertThat(rows(sql, queries.get(1))).containsExactly("orders-0 12 3 14");
+            assertThat(rows(sql, queries.get(2)))
+                    .containsExactly("orders-0 broker 1 10", "orders-0 broker 2 0", "orders-0 broker 3 0");
             for (String table : List.of("records", "operations", "fetches")) {
                 assertThat(rows(sql, "SELECT column_name, column_type FROM (DESCRIBE FROM '" + table + ".csv')"))
                         .allMatch(column -> column.endsWith(" DOUBLE") == column.contains("_s "))
