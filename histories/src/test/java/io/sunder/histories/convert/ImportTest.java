@@ -132,7 +132,6 @@ class ImportTest {
                 new Case("{:index 0 :process 1 :type :invoke :f :poll}\n42\n", "line 2: expected a map"),
                 new Case("{:index 0, :a }\n{}", "line 1: is not valid EDN"),
                 new Case("[{:index 0 :process 1 :type :invoke :f :poll}] {:a 1}", "unexpected content after the end"),
-                new Case("{:index 0, :x {5 1, \"5\" 2}}\n", "line 1: two keys of a map are both 5"),
                 new Case("{:index 0 :process 1 :type :fail :f :poll}\n", "line 1: process 1 completes poll"))) {
             // Without a header of Sunder, an odd event is only missing evidence.
             String header = one.text.startsWith("[") ? "" : "{:format \"sunder-history/1\"} ";

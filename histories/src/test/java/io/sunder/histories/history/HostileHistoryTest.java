@@ -181,8 +181,8 @@ class HostileHistoryTest {
         A_HEADER("{\"format\":\"sunder-history/1\",\"x\":[", "{},", "1]}", "too large"),
         A_NUMBER("{\"index\":", "1", "}", "exceeds a limit"),
         A_NAME("{\"", "n", "\":1}", "exceeds a limit"),
-        AN_EDN_MAP("{:index 0 :note [", "[] ", "]}", "longer than 1 Mi characters"),
-        AN_EDN_STRING("{:index 0 :note \"", "x", "\"}", "longer than 1 Mi characters");
+        AN_EDN_MAP("{:index 0 :note [", "[] ", "]}", "longer than 1 MiB"),
+        AN_EDN_STRING("{:index 0 :note \"", "x", "\"}", "longer than 1 MiB");
 
         private final String before;
         private final String opening;

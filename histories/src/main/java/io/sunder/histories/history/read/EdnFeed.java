@@ -1,7 +1,7 @@
 package io.sunder.histories.history.read;
 
 import io.sunder.histories.history.HistoryException;
-import io.sunder.histories.history.read.EdnRows.EdnRowException;
+import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.read.Rows.RowFeed;
 import java.io.IOException;
 import java.util.Optional;
@@ -99,8 +99,8 @@ final class EdnFeed extends RowFeed {
             length = more && !rows.wasConsumed() ? rows.length() : 0;
             row += more ? 1 : 0;
             return more;
-        } catch (EdnRowException e) {
-            throw new HistoryException(where, e.line(), String.valueOf(e.getMessage()));
+        } catch (MalformedEventException e) {
+            throw new HistoryException(where, rows.line(), e.getMessage());
         }
     }
 

@@ -203,6 +203,7 @@ public final class EventParser {
                 event.inSlice = true;
                 parser.skipChildren();
             }
+            case EdnRows.MALFORMED -> throw new MalformedEventException(text(parser, "is malformed"));
             case "acks" -> acks(parser);
             case "idempotence" -> event.idempotence = isFlag(parser) ? parser.getBooleanValue() : null;
             case "producer" -> event.producer = number(parser, name, event.producer);

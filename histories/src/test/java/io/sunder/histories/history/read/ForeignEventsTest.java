@@ -98,6 +98,16 @@ class ForeignEventsTest {
     }
 
     @Test
+    void aLineThatIsNotEdnIsMissingEvidence() throws IOException {
+        send(2);
+        poll(1, "[0 0] [1 1]");
+        events.set(2, ":type :invoke, :process 0, :value [[:send");
+        Verdict verdict = check();
+        assertEquals(Outcome.UNKNOWN, verdict.outcome());
+        assertTrue(verdict.unknown().toString().contains("line 3:"), verdict.unknown()::toString);
+    }
+
+    @Test
     void anOddEventHidesNoViolation() throws IOException {
         send(3);
         events.add(":type :ok, :process 9, :f :poll, :value 7");

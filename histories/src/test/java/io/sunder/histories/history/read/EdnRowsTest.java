@@ -13,21 +13,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The EDN fast path either gives the same result as the EDN parser or declines the row. */
-class PlainEdnTest {
+/** The conversion of what Clojure prints to rows of JSON. */
+class EdnRowsTest {
     private static final JsonMapper JSON = new JsonMapper();
-
-    private static byte[] utf8(String text) {
-        return (text + "\0").getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static boolean isPlain(String row) {
-        return new PlainEdn().read(utf8(row), 0, 0) >= 0;
-    }
 
     private static List<JsonNode> rows(InputStream in) throws IOException {
         List<JsonNode> found = new ArrayList<>();
@@ -45,20 +38,25 @@ class PlainEdnTest {
         return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** The left side is what the methods in Clojure's {@code core_print.clj} write. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{:index 0, :time 0, :type :invoke, :process 0, :f :send, :value [[:send 1 10]]}",
-                "{:type :ok :f :poll :value [[:poll {5 [[0 1] [1 2]], \"a-0\" []}]] :process 1 :time 9}",
-                "#jepsen.history.Op{:index 3, :time 1, :type :info, :process :nemesis, :f :kill, :value nil}",
-                "{:value {:a true, :b false, :c (1 2 3), :d {}}, :seek-to-beginning? true, :f :assign,\n :process 2}",
-                "{:f :txn, :error [:timeout nil], :node \"n1\", :note \"a ; b } c\", :process 1}"
-            })
-    void fastPathAndParserAgree(String row) throws IOException {
-        assertTrue(isPlain(row));
-        String parsed = row.replaceFirst("\\{", "{;\n"); // a comment forces the row through the parser
-        assertFalse(isPlain(parsed));
-        assertEquals(rows(bytes(parsed)), rows(bytes(row)));
+    @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
+            [:50ms :25% :a/b :é :]                    => ["50ms","25%","a/b","é",""]
+            (nil true -1 12345678901234567890N 1.5M)  => [null,true,-1,12345678901234567890,1.5]
+            [1.0E10 1/3 ##Inf ##-Inf ##NaN]           => [1.0E10,"1/3","##Inf","##-Inf","##NaN"]
+            [#object[a.B$C 0x5f2b "t-1"]]             => [{"#object":["a.B$C","0x5f2b","t-1"]}]
+            [#object["[B" 0x0 "[B@1"] #<Atom@1 <2>>]  => [{"#object":["[B","0x0","[B@1"]},"#<Atom@1 <2>>"]
+            [#"\\d+\\"" "a\\"\\\\\\n ; }"]            => ["\\\\d+\\\\\\"","a\\"\\\\\\n ; }"]
+            [\\a \\" \\] \\\\ \\space]                => ["a","\\"","]","\\\\","space"]
+            [#'a/b a.b$fn__1 <init> # ...]            => ["#'a/b","a.b$fn__1","<init>","#","..."]
+            [#inst "2027" #uuid "1f" #a.Rec{:b 1}]    => ["2027","1f",{"#a.Rec":{"b":1}}]
+            [^{:m 1} [1] #_ 2 #:a{:b 1} #_ 3]         => [[1],{"#:a":{"b":1}}]
+            {5 1, nil 2, [:a "b"] #{3}}               => {"5":1,"null":2,"[\\"a\\",\\"b\\"]":[3]}
+            """)
+    void whatClojurePrintsBecomesJson(String printed, String json) throws IOException {
+        assertEquals(
+                JSON.readTree(json),
+                rows(bytes("#jepsen.history.Op{:value " + printed + "}")).get(0).get("value"));
     }
 
     @Test
@@ -71,39 +69,19 @@ class PlainEdnTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "{:a 1 :a 2}",
-                "{:a {5 1, \"5\" 2}}",
-                "{:a}",
-                "{:a 01}",
-                "{:a 1N}",
-                "{:a 1.5}",
-                "{:a -1}",
-                "{:a 1234567890123456789}",
-                "{:a \"\\n\"}",
-                "{:a \"é\"}",
-                "{:a :é}",
-                "{:a #{1}}",
-                "{:a #_ 1 2}",
-                "{:a \\a}",
-                "{:a nill}",
-                "{:a [1 2)}",
-                "{:a [1 2}",
-                "{\"f\" 1}",
-                "{:a 1",
-                "{}",
-                "{:format \"sunder-history/1\"}",
-                "#other{:a 1}",
-                "[1]"
+            strings = {"{:a}", "{:a [1 2)}", "{:a [1 2", "{:a \"b}", "{:a \"\\q\"}", "#other{:a 1}", "WARNING: x", "\0"
             })
-    void everythingElseIsLeftToTheParser(String row) {
-        assertFalse(isPlain(row));
+    void aDamagedMapCostsOnlyItsOwnRow(String damaged) throws IOException {
+        List<JsonNode> found = rows(bytes("{:index 0}\n" + damaged + "\n{:index 2}\n"));
+        assertEquals(3, found.size());
+        assertTrue(found.get(1).has(EdnRows.MALFORMED));
+        assertEquals(2, found.get(2).get("index").asInt());
     }
 
     @Test
     void rowsAndCharactersMayEndAnywhereInABlock() throws IOException {
         StringBuilder text = new StringBuilder();
-        for (int i = 0; i < 300; i++) {
+        for (int i = 0; i < 100_000; i++) {
             text.append("{:index ")
                     .append(i)
                     .append(" :note \"")
@@ -114,11 +92,11 @@ class PlainEdnTest {
         List<JsonNode> found = rows(new java.io.FilterInputStream(bytes(text.toString())) {
             @Override
             public int read(byte[] target, int offset, int length) throws IOException {
-                return super.read(target, offset, Math.min(length, 1 + chance.nextInt(40)));
+                return super.read(target, offset, Math.min(length, 1 + chance.nextInt(400)));
             }
         });
-        assertEquals(300, found.size());
-        assertEquals("é𝄞", found.get(297).get("note").asString());
+        assertEquals(100_000, found.size());
+        assertEquals("é𝄞", found.get(99_999).get("note").asString());
         assertEquals(299, found.get(299).get("index").asInt());
     }
 
@@ -131,7 +109,7 @@ class PlainEdnTest {
     }
 
     @Test
-    void linesAreCountedThroughRowsOfEitherKind() throws IOException {
+    void linesAreCounted() throws IOException {
         try (EdnRows rows = new EdnRows(bytes("{:index 0\n :time 1}\n\n{:index 1 :note 1.5\n}\n; word\n{:index 2}"))) {
             for (long line : new long[] {1, 4, 7}) {
                 assertTrue(rows.next((buffer, from) -> -1));
