@@ -9,6 +9,24 @@ final class ToolNotices {
     /** The first line of a stack trace. */
     static final String EXCEPTION = "(?:org\\.apache\\.kafka|java)\\.[\\w.$]+(?:Exception|Error)(?::.*)?";
 
+    /**
+     * The JVM's warnings about native access, {@code sun.misc.Unsafe}, reflection, agents and modules. It prints them at
+     * the first use, such as when a tool reaches a compressed batch.
+     */
+    private static final String JVM_WARNING = String.join(
+            "|",
+            "A (?:restricted|terminally deprecated) method in ",
+            "[\\w.$]+::\\w+ (?:has been called by|will be removed)",
+            "Use --(?:enable-[\\w-]+|illegal-access)=",
+            ".* will be (?:blocked|denied|disallowed by default) in a future release",
+            "Please consider reporting this to the maintainers of ",
+            "(?:An i|I)llegal reflective access ",
+            "Final field .* has been mutated",
+            "A \\w+(?: TI)? agent has been loaded dynamically",
+            "If a serviceability tool is ",
+            "sun\\.reflect\\.Reflection\\.getCallerClass is not supported",
+            "Using incubator modules: |Unknown module: ");
+
     private static final Pattern NOTICE = Pattern.compile(String.join(
             "|",
             "\\[\\d{4}-\\d\\d-\\d\\d [^]]*] " + LEVEL + " .*",
@@ -22,7 +40,9 @@ final class ToolNotices {
             "% (?:Reached end of topic|Auto-selecting|Waiting for group|Group \\S+ rebalanced).*",
             "(?:SLF4J|log4j:).*",
             "(?:NOTE: )?Picked up \\w+: .*",
-            "OpenJDK .* warning: .*"));
+            "(?:OpenJDK|Java HotSpot\\(TM\\)) .* warning: .*",
+            "\\[[\\d.,]+s]\\[(?:warning|error) *]\\[[\\w, ]+] .*",
+            "WARNING: (?:" + JVM_WARNING + ").*"));
 
     private ToolNotices() {}
 
