@@ -31,6 +31,16 @@ abstract non-sealed class ClientLog extends ImportFormat {
         return false;
     }
 
+    /** Returns what the user has said that the log lists, or empty if its format was detected. */
+    Optional<ListFile.Kind> kind() {
+        return Optional.empty();
+    }
+
+    /** Returns whether an invalid line is missing evidence. Otherwise it is an error. */
+    boolean skipsMalformedLines() {
+        return false;
+    }
+
     /** Returns the name of a client in verdicts. Most logs have only one client, which is named after the file. */
     String clientName(String file, String client) {
         return file;
@@ -99,9 +109,14 @@ abstract non-sealed class ClientLog extends ImportFormat {
         private final String consumer;
         private final Map<String, Long> last = new HashMap<>();
         private int records;
+        private boolean hasRewound;
 
         PollGrouper(String consumer) {
             this.consumer = consumer;
+        }
+
+        boolean hasRewound() {
+            return hasRewound;
         }
 
         /** Starts a new consumer, which may resume at any offset. */
@@ -123,6 +138,7 @@ abstract non-sealed class ClientLog extends ImportFormat {
         void read(ImportListener listener, String partition, long offset, String value) {
             Long before = last.put(partition, offset);
             boolean rewound = before != null && offset != ImportListener.NO_OFFSET && offset <= before;
+            hasRewound |= rewound;
             // A skip between two polls may be due to a rebalance, so an assumed boundary must not hide one.
             boolean skips = before != null && offset > before + 1;
             if (records >= (skips ? 2 : 1) * MAX_POLL_RECORDS || rewound) {

@@ -1,6 +1,5 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.MergedLogs.Log;
 import io.sunder.histories.convert.merge.RowWriter;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.MalformedEventException;
@@ -14,8 +13,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -38,32 +40,24 @@ public final class HistoryImport {
      * The inputs of an import.
      *
      * @param files one history, or logs in any of the {@link ImportFormats}
-     * @param acknowledged lists of acknowledged values, one per line
-     * @param readBack lists of values that were read, one per line; together they are a complete read
-     * @param partialReadBack lists of values that were read, which may lack values that exist
+     * @param lists the files of which the user says what they list
      */
-    public record Sources(
-            List<HistorySource> files,
-            List<HistorySource> acknowledged,
-            List<HistorySource> readBack,
-            List<HistorySource> partialReadBack) {
+    public record Sources(List<HistorySource> files, List<ListFile> lists) {
         public Sources {
             files = List.copyOf(files);
-            acknowledged = List.copyOf(acknowledged);
-            readBack = List.copyOf(readBack);
-            partialReadBack = List.copyOf(partialReadBack);
-            if (files.isEmpty() && acknowledged.isEmpty() && readBack.isEmpty() && partialReadBack.isEmpty()) {
+            lists = lists.stream().sorted(Comparator.comparing(ListFile::kind)).toList();
+            if (files.isEmpty() && lists.isEmpty()) {
                 throw new IllegalArgumentException("there is nothing to import");
             }
         }
 
         public int count() {
-            return files.size() + acknowledged.size() + readBack.size() + partialReadBack.size();
+            return files.size() + lists.size();
         }
 
         /** Creates the inputs from files whose formats are detected from their content. */
         public Sources(List<HistorySource> files) {
-            this(files, List.of(), List.of(), List.of());
+            this(files, List.of());
         }
     }
 
@@ -106,13 +100,13 @@ public final class HistoryImport {
     }
 
     private ImportResult run(Sources sources) throws IOException {
-        List<Log> logs = new ArrayList<>();
+        List<ParsedLog> logs = new ArrayList<>();
         for (HistorySource file : sources.files()) {
             HistorySource source = inFile(file);
             List<String> firstLines = ImportFormats.firstLines(source);
             ImportFormat detected = ImportFormats.of(source, firstLines);
             if (detected instanceof ClientLog format) {
-                logs.add(new Log(source, format, firstLines));
+                logs.add(ParsedLog.of(source, format, firstLines));
             } else if (sources.count() == 1) {
                 return detected instanceof CsvImport
                         ? CsvImport.convert(source, contractOverrides, out)
@@ -121,19 +115,25 @@ public final class HistoryImport {
                 throw source.error(0, "is a complete history and cannot be merged with other files");
             }
         }
-        for (HistorySource list : sources.acknowledged()) {
-            logs.add(list(inFile(list), ValueList.ACKNOWLEDGED));
+        for (ListFile list : sources.lists()) {
+            logs.add(parse(list, inFile(list.source())));
         }
-        for (HistorySource list : sources.readBack()) {
-            logs.add(list(inFile(list), ValueList.READ));
-        }
-        for (HistorySource list : sources.partialReadBack()) {
-            logs.add(list(inFile(list), ValueList.PARTIAL_READ));
-        }
-        return MergedLogs.run(logs, contractOverrides, out);
+        requireDifferentFiles(logs);
+        return MergedLogs.run(ListComparison.of(logs), contractOverrides, out);
     }
 
-    /** Copies a stream to a temporary file, because logs are read several times. */
+    /** One file may have both sends and reads, or lines of several layouts. */
+    private static void requireDifferentFiles(List<ParsedLog> logs) throws IOException {
+        Set<String> seen = new HashSet<>();
+        for (ParsedLog log : logs) {
+            Path file = log.source().file().orElseThrow().toRealPath();
+            if (!(log.format() instanceof FieldLog) && !seen.add(log.format().name() + " " + file)) {
+                throw log.source().error(0, "is named twice; a file cannot confirm itself");
+            }
+        }
+    }
+
+    /** Copies a stream to a temporary file, because its format is detected before it is parsed. */
     private HistorySource inFile(HistorySource source) throws IOException {
         if (source.file().isPresent()) {
             return source;
@@ -143,16 +143,21 @@ public final class HistoryImport {
         return source.copiedTo(copy);
     }
 
-    private static Log list(HistorySource source, ValueList format) {
+    private static ParsedLog parse(ListFile list, HistorySource source) {
         List<String> firstLines = ImportFormats.firstLines(source);
-        boolean empty = firstLines.stream().allMatch(ToolNotices::matches);
-        ImportFormats.detect(firstLines).filter(known -> !empty).ifPresent(known -> {
-            throw source.error(1, "is not a plain list, but " + known.description());
-        });
-        if (format == ValueList.ACKNOWLEDGED && empty) {
+        if (list.layout().isEmpty() && !firstLines.stream().allMatch(ToolNotices::matches)) {
+            ImportFormats.detect(firstLines).ifPresent(known -> {
+                throw source.error(1, "is not a plain list, but " + known.description());
+            });
+        }
+        ClientLog format = list.layout().isPresent()
+                ? new FieldLog(list.kind(), source, list.layout().get())
+                : new ValueList(list.kind());
+        ParsedLog log = ParsedLog.of(source, format, firstLines);
+        if (list.kind() == ListFile.Kind.ACKNOWLEDGED && !log.hasRecords()) {
             throw source.error(
                     0, "contains no acknowledged value, so there is nothing to check; expected one value per line");
         }
-        return new Log(source, format, firstLines);
+        return log;
     }
 }

@@ -1,6 +1,7 @@
 package io.sunder.histories.convert;
 
 import io.sunder.histories.convert.ClientLog.Entry;
+import io.sunder.histories.convert.ListFile.Kind;
 import io.sunder.histories.convert.merge.DumpEvents;
 import io.sunder.histories.convert.merge.EventWriter;
 import io.sunder.histories.convert.merge.FallingEndOffsets;
@@ -13,9 +14,10 @@ import io.sunder.histories.convert.merge.UnloggedSends;
 import io.sunder.histories.convert.merge.ValueCounts;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.ContractJson;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.PartitionName;
-import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.history.event.MissingEvidence;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,8 +34,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Merges the logs of one run into a history, in time order, or in the given order for logs without times. Most logs
- * record only completions, and invocations must precede them, so there are several passes over the logs. Missing information
- * is filled in so that it cannot cause a false positive.
+ * record only completions, and invocations must precede them, so there are several passes over the logs. Missing
+ * information is filled in so that it cannot cause a false positive.
  */
 final class MergedLogs {
     /** The group name for imported consumers, because logs do not record it. */
@@ -44,6 +46,9 @@ final class MergedLogs {
 
     /** September 2001. Some tools count from another origin, and so have smaller times. */
     private static final long EARLIEST_WALL_CLOCK_NANOS = 1_000_000_000_000_000_000L;
+
+    /** A poll that a log does not show ends within this time, so that its records keep the times of their reads. */
+    private static final long MAX_POLL_NANOS = 50 * Entry.NANOS_PER_MS;
 
     private final List<ParsedLog> logs;
     private final RowWriter writer;
@@ -59,20 +64,22 @@ final class MergedLogs {
     private ImportIndex index;
     private final long firstNanos;
 
-    /** A log to merge, with its first non-blank lines. */
-    record Log(HistorySource source, ClientLog format, List<String> firstLines) {}
-
     /** The state of one log during the merge. */
-    private record Merged(int position, long earliestNanos, PackedCalls.Cursor entry, EventWriter events) {
+    private record Merged(
+            int position, long earliestNanos, boolean lacksPolls, PackedCalls.Cursor entry, EventWriter events) {
         long nanos() {
             return Math.max(earliestNanos, entry.nanos());
         }
 
         /** Reads ahead to the next entry, which determines the log's time. Returns false at the end of the log. */
         boolean advance() {
+            long before = entry.nanos();
             if (!entry.next()) {
                 events.endPolls();
                 return false;
+            }
+            if (lacksPolls && entry.nanos() / MAX_POLL_NANOS != before / MAX_POLL_NANOS) {
+                events.endPolls();
             }
             if (!entry.reader().isEmpty()) {
                 events.polling(entry.reader());
@@ -90,7 +97,7 @@ final class MergedLogs {
     }
 
     /** Writes the history. {@code contractOverrides} takes precedence over contract fields derived from the logs. */
-    static ImportResult run(List<Log> logs, ObjectNode contractOverrides, RowWriter out) {
+    static ImportResult run(List<ParsedLog> logs, ObjectNode contractOverrides, RowWriter out) {
         Contract contract = ContractJson.ofAllTopics(contractOverrides);
         Map<String, Boolean> compacted = new HashMap<>();
         COMPACTED_TOPICS.forEach(topic -> compacted.put(topic, true));
@@ -99,10 +106,7 @@ final class MergedLogs {
                 .properties()
                 .forEach(topic -> compacted.merge(
                         topic.getKey(), compacts(ContractJson.read(topic.getValue(), contract)), Boolean::logicalOr));
-        List<ParsedLog> parsed = logs.stream()
-                .map(log -> ParsedLog.of(log.source(), log.format(), log.firstLines()))
-                .toList();
-        return new MergedLogs(parsed, topic -> compacted.getOrDefault(topic, compacts(contract)), out)
+        return new MergedLogs(logs, topic -> compacted.getOrDefault(topic, compacts(contract)), out)
                 .run(contractOverrides);
     }
 
@@ -119,6 +123,9 @@ final class MergedLogs {
                 scan(log);
             }
             next = nextIndex();
+        }
+        if (!contractOverrides.has("assignment") && index.hasSeveralConsumers()) {
+            logs.forEach(this::requireReasonForRewind);
         }
         writer.row(header(contractOverrides));
         List<Long> firstSends = invokeUnloggedSends();
@@ -176,6 +183,9 @@ final class MergedLogs {
     private void scan(ParsedLog log) {
         index.startLog(log.source().name(), log.format().logsPayloads(), log.format() instanceof DumpedLog);
         log.report(index);
+        if (isReadBack(log)) {
+            index.expectRecords();
+        }
         if (log.format().hasRecordTimes() && !index.hasAssignments()) {
             LongStream earlier = newestRecordNanos.values().stream().mapToLong(Long::longValue);
             newestRecordNanos.put(
@@ -183,13 +193,30 @@ final class MergedLogs {
         }
     }
 
+    /** Returns whether a log belongs to the read at the end. A consumer's partial read is only merged. */
     private static boolean isReadBack(ParsedLog log) {
-        return log.format() == ValueList.READ || log.format() == ValueList.PARTIAL_READ;
+        return log.is(Kind.READ_BACK) || (log.is(Kind.PARTIAL_READ_BACK) && !followsConsumers(log));
     }
 
-    /** Returns whether a log describes the run as it went on, and not the state after it. */
+    /** The contract assumes a group, in which a rebalance excuses a rewind. Only the user knows whether that is so. */
+    private void requireReasonForRewind(ParsedLog log) {
+        if (log.format() instanceof FieldLog fields) {
+            fields.clientThatWentBack()
+                    .ifPresent(client -> index.missing(MissingEvidence.of(
+                            "rebalances",
+                            fields.clientName(fileName(log), client) + " went back; add --contract assignment=subscribe"
+                                    + " if the consumers were one group, or else --contract assignment=assign",
+                            Guarantee.MONOTONIC_READS)));
+        }
+    }
+
+    private static boolean followsConsumers(ParsedLog log) {
+        return log.format() instanceof FieldLog fields && fields.followsConsumers();
+    }
+
+    /** Returns whether a log describes the run as it went on, and not only the state after it. */
     private static boolean isMerged(ParsedLog log) {
-        return !isReadBack(log) && !(log.format() instanceof DumpedLog);
+        return followsConsumers(log) || (!isReadBack(log) && !(log.format() instanceof DumpedLog));
     }
 
     /** Returns the name of a log's file, or its path if the name alone would be ambiguous or a mere number. */
@@ -201,7 +228,7 @@ final class MergedLogs {
                         && !other.where().equals(log.source().where()));
         return (ambiguous || name.chars().noneMatch(Character::isLetter))
                 ? log.source().where()
-                : name;
+                : name.replaceFirst("\\.(?:gz|zst)$", "");
     }
 
     /** Writes the invocations that the logs lack. Returns the process of each log's first such send. */
@@ -234,7 +261,7 @@ final class MergedLogs {
                     index, out, group, client -> log.format().clientName(file, client), listed, firstSends.get(i));
             long earliestNanos =
                     newestRecordNanos.size() > 1 ? newestRecordNanos.getOrDefault(log, Entry.UNTIMED) : Entry.UNTIMED;
-            Merged merged = new Merged(i, earliestNanos, log.entries(), events);
+            Merged merged = new Merged(i, earliestNanos, followsConsumers(log), log.entries(), events);
             if (merged.advance()) {
                 waiting.add(merged);
             }
@@ -271,11 +298,23 @@ final class MergedLogs {
                 index,
                 out,
                 lists.stream().allMatch(ParsedLog::isWhole)
-                        && lists.stream().anyMatch(list -> list.format() == ValueList.READ));
+                        && lists.stream().anyMatch(list -> list.is(Kind.READ_BACK)));
         for (ParsedLog list : lists) {
             events.startList();
             list.report(events);
         }
         events.end();
+        if (events.isUnrelated()) {
+            for (ParsedLog log : logs) {
+                if (log.format() instanceof ValueList) {
+                    LineFields.columnsHint(
+                                    log.source(),
+                                    log.firstLines(),
+                                    log.format().kind().orElseThrow())
+                            .ifPresent(
+                                    hint -> index.note(log.source().name() + " was read as a plain list, but " + hint));
+                }
+            }
+        }
     }
 }

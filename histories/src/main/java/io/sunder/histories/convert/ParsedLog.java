@@ -15,21 +15,25 @@ import java.util.Optional;
 final class ParsedLog {
     private final HistorySource source;
     private final ClientLog format;
+    private final List<String> firstLines;
     private final PackedCalls calls = new PackedCalls();
     private long firstNanos = Entry.LAST;
     private long lastNanos = Entry.UNTIMED;
     private long skippedLines;
     private long firstDamagedLine;
     private boolean lastLineIsCut;
+    private long malformedLines;
+    private String firstMalformedLine = "";
 
-    private ParsedLog(HistorySource source, ClientLog format) {
+    private ParsedLog(HistorySource source, ClientLog format, List<String> firstLines) {
+        this.firstLines = firstLines;
         this.source = source;
         this.format = format;
     }
 
     /** Reads a whole file, whose first non-blank lines are known. Throws {@link HistoryException} if it is invalid. */
     static ParsedLog of(HistorySource source, ClientLog format, List<String> firstLines) {
-        ParsedLog log = new ParsedLog(source, format);
+        ParsedLog log = new ParsedLog(source, format, firstLines);
         try (TextLines lines = TextLines.of(source)) {
             try {
                 log.parse(lines, format.reader(firstLines));
@@ -46,6 +50,9 @@ final class ParsedLog {
             if (!text.isBlank()) {
                 read(lines, text, reader).ifPresent(entry -> add(lines.number(), entry));
             }
+        }
+        if (malformedLines > 0 && !calls.hasRecords()) {
+            throw source.error(0, "has no record that can be read: " + firstMalformedLine);
         }
         reader.end().ifPresent(entry -> add(lines.number(), entry));
         add(lines.number(), new Entry(Entry.UNTIMED, "", listener -> reportUnread(lines, listener)));
@@ -66,10 +73,15 @@ final class ParsedLog {
             }
             return entry;
         } catch (MalformedEventException | NumberFormatException e) {
-            if (lines.isTerminated()) {
+            if (format.skipsMalformedLines()) {
+                if (malformedLines++ == 0) {
+                    firstMalformedLine = "line " + lines.number() + " " + e.getMessage();
+                }
+            } else if (lines.isTerminated()) {
                 throw e;
+            } else {
+                lastLineIsCut = true;
             }
-            lastLineIsCut = true;
             return Optional.empty();
         }
     }
@@ -92,6 +104,9 @@ final class ParsedLog {
                 .or(() -> Optional.of("the last line has no newline, so it may be cut and was ignored")
                         .filter(why -> lastLineIsCut))
                 .ifPresent(why -> listener.missing(MissingEvidence.of("the end of " + name, why)));
+        if (malformedLines > 0) {
+            listener.missing(MissingEvidence.of(malformedLines + " line(s) of " + name, firstMalformedLine));
+        }
         if (firstDamagedLine > 0) {
             listener.missing(MissingEvidence.of(
                     "a part of " + name,
@@ -115,6 +130,14 @@ final class ParsedLog {
         return format;
     }
 
+    List<String> firstLines() {
+        return firstLines;
+    }
+
+    boolean is(ListFile.Kind kind) {
+        return format.kind().equals(Optional.of(kind));
+    }
+
     /** Returns the time of the first entry that has one, or {@link Entry#LAST}. */
     long firstNanos() {
         return firstNanos;
@@ -123,6 +146,10 @@ final class ParsedLog {
     /** Returns the latest time of any entry, or {@link Entry#UNTIMED}. */
     long lastNanos() {
         return lastNanos;
+    }
+
+    boolean hasRecords() {
+        return calls.hasRecords();
     }
 
     /** Returns whether all lines could be read. */

@@ -1,28 +1,40 @@
 package io.sunder.histories.convert;
 
+import io.sunder.histories.convert.ListFile.Kind;
+import io.sunder.histories.history.event.MissingEvidence;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Imports a plain list of values, one per line and without partitions and offsets, which is enough to detect lost and
- * duplicate records. The user specifies whether it lists acknowledged or read values. All reads are assumed to follow
- * all acknowledgements.
+ * duplicate records. All reads are assumed to follow all acknowledgements.
  */
 final class ValueList extends ClientLog {
-    static final ValueList ACKNOWLEDGED = new ValueList(
-            "acknowledged", "a plain list of the values that were acknowledged, one per line", "--acknowledged FILE");
-    static final ValueList READ =
-            new ValueList("read-back", "a plain list of all values in the topic, one per line", "--read-back FILE");
-    static final ValueList PARTIAL_READ = new ValueList(
-            "partial-read-back", "a plain list of the values of an incomplete read", "--partial-read-back FILE");
+    private final Kind kind;
+    private final Set<String> skipped;
+    private final Optional<MissingEvidence> doubt;
 
-    private ValueList(String name, String description, String source) {
-        super(name, description, source);
+    ValueList(Kind kind) {
+        this(kind, Set.of(), Optional.empty());
+    }
+
+    /** Creates the format of a file in which the {@code skipped} lines are no values, possibly with some doubt. */
+    ValueList(Kind kind, Set<String> skipped, Optional<MissingEvidence> doubt) {
+        super(kind.format(), "a plain list of " + kind.content() + ", one per line", kind.option() + " FILE");
+        this.kind = kind;
+        this.skipped = skipped;
+        this.doubt = doubt;
     }
 
     @Override
     public boolean matches(List<String> firstLines) {
         return false;
+    }
+
+    @Override
+    Optional<Kind> kind() {
+        return Optional.of(kind);
     }
 
     /** People write such lists, often without a last newline. */
@@ -33,16 +45,24 @@ final class ValueList extends ClientLog {
 
     @Override
     Reader reader(List<String> firstLines) {
-        return line -> {
-            String value = line.strip();
-            if (ToolNotices.matches(line)) {
-                return Optional.empty();
+        return new Reader() {
+            @Override
+            public Optional<Entry> read(String line) {
+                String value = line.strip();
+                if (skipped.contains(value)) {
+                    return Optional.empty();
+                }
+                return Entry.of(
+                        Entry.UNTIMED,
+                        kind == Kind.ACKNOWLEDGED
+                                ? sink -> sink.listedAsAcknowledged(value)
+                                : sink -> sink.listedAsRead(name(), value));
             }
-            return Entry.of(
-                    Entry.UNTIMED,
-                    this == ACKNOWLEDGED
-                            ? sink -> sink.listedAsAcknowledged(value)
-                            : sink -> sink.listedAsRead(name(), value));
+
+            @Override
+            public Optional<Entry> end() {
+                return doubt.flatMap(missing -> Entry.of(Entry.UNTIMED, sink -> sink.missing(missing)));
+            }
         };
     }
 }

@@ -3,6 +3,7 @@ package io.sunder.histories.convert;
 import io.sunder.histories.convert.merge.ImportListener;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.StrictJson;
+import io.sunder.histories.history.event.MissingEvidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,10 +54,23 @@ final class VerifiableClient extends ClientLog {
         private long records;
 
         private long acknowledgements;
+        /** Whether sends were logged since the last summary, which a producer logs when it exits. */
+        private boolean lacksSummary;
 
         @Override
         public Optional<Entry> read(String text) {
             return JsonLine.of(text).flatMap(this::event);
+        }
+
+        @Override
+        public Optional<Entry> end() {
+            return Entry.of(Entry.UNTIMED, endOfProducer());
+        }
+
+        private Consumer<ImportListener> endOfProducer() {
+            MissingEvidence cut = MissingEvidence.of(
+                    "the end of a producer's log", "it has no tool_data, so its last sends may be missing");
+            return lacksSummary ? sink -> sink.missing(cut) : sink -> {};
         }
 
         private Optional<Entry> event(JsonLine event) {
@@ -68,11 +82,13 @@ final class VerifiableClient extends ClientLog {
             return switch (event.text("name")) {
                 case "producer_send_success" -> {
                     acknowledgements++;
+                    lacksSummary = true;
                     yield Entry.of(nanos, acknowledged(event));
                 }
                 case "tool_data" -> {
                     long logged = acknowledgements;
                     acknowledgements = 0;
+                    lacksSummary = false;
                     yield Entry.of(
                             Entry.UNTIMED,
                             sink -> sink.counted(
@@ -80,7 +96,10 @@ final class VerifiableClient extends ClientLog {
                                     event.node().path("acked").asLong(0),
                                     logged));
                 }
-                case "producer_send_error" -> Entry.of(nanos, failed(event));
+                case "producer_send_error" -> {
+                    lacksSummary = true;
+                    yield Entry.of(nanos, failed(event));
+                }
                 case "record_data" -> Entry.read(nanos, CLIENT, record(event));
                 case "records_consumed" -> Entry.read(nanos, CLIENT, polled(event));
                 case "partitions_assigned" -> Entry.of(nanos, assigned(event));
@@ -90,7 +109,7 @@ final class VerifiableClient extends ClientLog {
                 }
                 case "offsets_committed" -> Entry.of(nanos, committed(event));
                 case "offsets_acknowledged" -> Entry.of(nanos, acknowledgedByShare(event));
-                case "startup_complete" -> Entry.of(nanos, sink -> sink.restarted(CLIENT));
+                case "startup_complete" -> Entry.of(nanos, endOfProducer().andThen(sink -> sink.restarted(CLIENT)));
                 default -> Optional.empty();
             };
         }

@@ -272,6 +272,7 @@ class DumpEvidenceTest {
                     """.formatted(i, keys.get(i)));
             consumer.append(kcat(0, i, keys.get(i), String.valueOf(i)));
         }
+        producer.append(ImportRun.TOOL_DATA);
         ImportRun run =
                 consumed ? run(segments, producer.toString(), consumer.toString()) : run(segments, producer.toString());
 

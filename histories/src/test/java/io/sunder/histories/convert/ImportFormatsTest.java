@@ -31,7 +31,7 @@ class ImportFormatsTest {
             "kafka-verifiable",
             List.of(
                     "[main] INFO a line of logging\n{\"timestamp\":1,\"name\":\"producer_send_success\",\"key\":null,"
-                            + "\"value\":\"0\",\"topic\":\"t\",\"partition\":0,\"offset\":0}\n",
+                            + "\"value\":\"0\",\"topic\":\"t\",\"partition\":0,\"offset\":0}\n" + ImportRun.TOOL_DATA,
                     "{\"timestamp\":2}\n"),
             "kafka-console-consumer",
             List.of("Partition:0\tOffset:7\t{\"process\":1, \"x\":2}\n", "another line of the value\n"),
@@ -132,8 +132,9 @@ class ImportFormatsTest {
             })
     void unknownFormatIsRejected(String text) throws IOException {
         HistoryException thrown = assertThrows(HistoryException.class, () -> ImportedLogs.of(folder, "x.log", text));
-        assertTrue(thrown.getMessage().contains("expected a history in EDN or JSON Lines"), thrown::getMessage);
-        assertTrue(thrown.getMessage().contains("; or output of kcat -J"), thrown::getMessage);
+        assertTrue(
+                thrown.getMessage().contains(text.isBlank() ? "is empty" : "--acknowledged " + folder.resolve("x.log")),
+                thrown::getMessage);
     }
 
     @ParameterizedTest

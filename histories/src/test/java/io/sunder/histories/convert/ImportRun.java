@@ -1,16 +1,21 @@
 package io.sunder.histories.convert;
 
 import io.sunder.histories.Histories;
+import io.sunder.histories.convert.ListFile.Kind;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -18,12 +23,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Imports texts as {@code sunder import} does, and checks the result. */
 public final class ImportRun {
+    /** The line with which a verifiable producer ends. */
+    static final String TOOL_DATA = "{\"timestamp\":2000,\"name\":\"tool_data\"}\n";
+
     private final Path folder;
     private final List<HistorySource> files = new ArrayList<>();
-    private final List<HistorySource> acknowledged = new ArrayList<>();
-    private final List<HistorySource> readBack = new ArrayList<>();
-    private final List<HistorySource> partialReadBack = new ArrayList<>();
+    private final List<ListFile> lists = new ArrayList<>();
     private final ObjectNode contract = JsonNodeFactory.instance.objectNode();
+    private Charset charset = StandardCharsets.UTF_8;
     private int count;
     private boolean waived;
 
@@ -36,22 +43,43 @@ public final class ImportRun {
     }
 
     private HistorySource source(String text) throws IOException {
-        return HistorySource.of(Files.writeString(folder.resolve("input-" + ++count), text));
+        return HistorySource.of(Files.writeString(folder.resolve("input-" + ++count), text, charset));
+    }
+
+    /** Sets the encoding of the lists that follow. */
+    ImportRun inCharset(Charset next) {
+        charset = next;
+        return this;
     }
 
     ImportRun acknowledged(String... lines) throws IOException {
-        acknowledged.add(source(String.join("\n", lines)));
+        lists.add(new ListFile(Kind.ACKNOWLEDGED, source(String.join("\n", lines))));
         return this;
     }
 
     ImportRun readBack(String... lines) throws IOException {
-        readBack.add(source(String.join("\n", lines)));
+        lists.add(new ListFile(Kind.READ_BACK, source(String.join("\n", lines))));
         return this;
     }
 
     ImportRun partialReadBack(String... lines) throws IOException {
-        partialReadBack.add(source(String.join("\n", lines)));
+        lists.add(new ListFile(Kind.PARTIAL_READ_BACK, source(String.join("\n", lines))));
         return this;
+    }
+
+    /** Adds a file with options as on the command line, such as {@code "--fields", "value=id"}. */
+    ImportRun described(Kind kind, String text, String... options) throws IOException {
+        List<String> words = List.of(options);
+        Function<String, Optional<String>> option =
+                name -> words.contains(name) ? Optional.of(words.get(words.indexOf(name) + 1)) : Optional.empty();
+        FieldLayout layout = FieldLayout.parse(
+                option.apply("--fields"), option.apply("--pattern"), option.apply("--ok"), option.apply("--only"));
+        lists.add(new ListFile(kind, source(text), Optional.of(layout)));
+        return this;
+    }
+
+    ImportedLogs imported() throws IOException {
+        return ImportedLogs.of(new HistoryImport.Sources(files, lists));
     }
 
     public ImportRun contract(String field, String value) {
@@ -67,7 +95,7 @@ public final class ImportRun {
 
     Verdict verdict() throws IOException {
         StringWriter out = new StringWriter();
-        HistoryImport.run(new HistoryImport.Sources(files, acknowledged, readBack, partialReadBack), contract, out);
+        HistoryImport.run(new HistoryImport.Sources(files, lists), contract, out);
         return Histories.check(
                 Files.writeString(folder.resolve("imported.jsonl"), out.toString()),
                 Requirements.DEFAULT.allowingMissingEvidence(waived));
@@ -106,6 +134,6 @@ public final class ImportRun {
                         + "\"value\":\"v" + n + "\",\"topic\":\"stock\",\"partition\":" + n % partitions
                         + ",\"offset\":"
                         + n / partitions + "}\n")
-                .collect(Collectors.joining());
+                .collect(Collectors.joining("", "", TOOL_DATA));
     }
 }

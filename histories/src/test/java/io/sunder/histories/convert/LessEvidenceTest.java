@@ -98,7 +98,8 @@ class LessEvidenceTest {
                 "kafka-verifiable",
                 List.of(
                         console("0=v0", "1=v1", "2=v2"),
-                        producer(4, 1) + "{\"timestamp\":2000,\"name\":\"tool_data\",\"sent\":4,\"acked\":4}\n"),
+                        producer(4, 1).replace(ImportRun.TOOL_DATA, "")
+                                + "{\"timestamp\":2000,\"name\":\"tool_data\",\"sent\":4,\"acked\":4}\n"),
                 "kafka-console-consumer",
                 List.of(producer(3, 1), console("0=v0", "1=v1", "2=v2", "3=v2") + "Processed a total of 4 messages\n"),
                 "kcat",
@@ -179,9 +180,9 @@ class LessEvidenceTest {
                     "gzip cut",
                     () -> imported(new HistoryImport.Sources(
                             List.of(),
-                            List.of(HistorySource.of(acknowledged)),
-                            List.of(HistorySource.of(readBack)),
-                            List.of())));
+                            List.of(
+                                    new ListFile(ListFile.Kind.ACKNOWLEDGED, HistorySource.of(acknowledged)),
+                                    new ListFile(ListFile.Kind.READ_BACK, HistorySource.of(readBack))))));
         }
         tally.requireNoPass(ROUNDS_OF_LOGS);
     }

@@ -204,7 +204,8 @@ class TrueReadsTest {
     private static String producerLog(List<Entry> sent) {
         return lines(sent, entry -> """
                 {"timestamp":%d,"name":"producer_send_success","key":null,"value":"%d","offset":%d,"topic":"t",\
-                "partition":0}""".formatted(START_MS + entry.value(), entry.value(), entry.offset()));
+                "partition":0}""".formatted(START_MS + entry.value(), entry.value(), entry.offset()))
+                + ImportRun.TOOL_DATA;
     }
 
     private static String kcat(List<Entry> log) {

@@ -11,6 +11,7 @@ import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -139,13 +140,80 @@ class ValueListTest {
                 "Processed a total of 0 messages"
             })
     void noticesOfToolsAreNotRecords(String notice) throws IOException {
+        assertEquals("unknown", run().acknowledged(notice, "a").readBack("a").result());
         assertEquals(
-                List.of(),
-                run().acknowledged(notice, "a").readBack("a").verdict().findings());
+                "valid", run().acknowledged("a").readBack(notice, "a", notice).result());
+        assertEquals(
+                "valid", run().acknowledged(notice, "a").readBack("a", notice).result());
+        assertEquals(
+                "invalid, 1 lost-write",
+                run().acknowledged(notice, "a", "b").readBack("a").result());
+        assertEquals(
+                "invalid, 1 lost-write",
+                run().acknowledged("a").readBack(notice).result());
         assertEquals(
                 "valid",
                 run(notice + "\n" + console("0=a") + notice + "\n" + console("1=b"))
                         .result());
+    }
+
+    @Test
+    void valuesMayLookLikeLinesOfALog() throws IOException {
+        String first = "[2026-01-05 10:00:00,000] INFO order 1 paid";
+        String second = "[2026-01-05 10:00:01,000] INFO order 2 paid";
+        assertEquals(
+                "valid",
+                run().acknowledged(first, second).readBack(second, first).result());
+        assertEquals(
+                "invalid, 1 lost-write",
+                run().acknowledged(first, second, "end").readBack(first, "end").result());
+        assertEquals(
+                "invalid, 1 duplicate",
+                run().acknowledged(first, second).readBack(first, second, first).result());
+        assertEquals("valid", run(kcat(0, 0, "", first)).acknowledged(first).result());
+        assertEquals(
+                "valid",
+                run(producer(1, 1).replace("v0", first)).readBack(first).result());
+        assertEquals("unknown", run().acknowledged(first, second).readBack().result());
+    }
+
+    @Test
+    void zerosInPlaceOfLinesAreMissingEvidence() throws IOException {
+        String zeros = "\0".repeat(512);
+        assertEquals(
+                "unknown",
+                run().acknowledged("a", zeros + "c").readBack("a", "b", "c").result());
+        assertEquals(
+                "unknown",
+                run().acknowledged("a", "b", "c").readBack("a", zeros + "c").result());
+        assertEquals(
+                "valid", run().acknowledged("a", zeros).readBack("a", zeros).result());
+    }
+
+    @Test
+    void bytesThatAreNotUtf8StayDifferent() throws IOException {
+        ImportRun lost = run().inCharset(StandardCharsets.ISO_8859_1)
+                .acknowledged("M\u00f6ller", "M\u00fcller")
+                .readBack("M\u00fcller");
+        assertEquals("invalid, 1 lost-write", lost.result());
+        ImportRun binary = run().inCharset(StandardCharsets.ISO_8859_1)
+                .acknowledged("\0\u00ff\u0080", "\0\u00ff\u0081", "\u00c3\u00b6")
+                .readBack("\u00c3\u00b6", "\0\u00ff\u0081", "\0\u00ff\u0080");
+        assertEquals("valid", binary.result());
+    }
+
+    @Test
+    void textInTwoEncodingsIsRefused() throws IOException {
+        assertRefused(
+                "input-2, line 2: is not UTF-8",
+                run().readBack("a", "M\u00f6ller")
+                        .inCharset(StandardCharsets.ISO_8859_1)
+                        .acknowledged("a", "M\u00f6ller"));
+        assertRefused(
+                "input-2, line 1: is not UTF-8",
+                run(producer(1, 1).replace("v0", "M\\u00f6ller"))
+                        .inCharset(StandardCharsets.ISO_8859_1)
+                        .readBack("M\u00f6ller"));
     }
 
     @Test

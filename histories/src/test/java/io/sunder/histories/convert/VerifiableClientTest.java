@@ -91,7 +91,8 @@ class VerifiableClientTest {
                 folder,
                 "producer.log",
                 "[main] INFO a line of logging\n" + event("startup_complete", 1000, "") + acked(1, 0, 0, 1030)
-                        + acked(3, 0, 2, 1031) + acked(2, 0, 1, 1032) + event("shutdown_complete", 1100, ""),
+                        + acked(3, 0, 2, 1031) + acked(2, 0, 1, 1032) + event("shutdown_complete", 1100, "")
+                        + ImportRun.TOOL_DATA,
                 "consumer.log",
                 event("startup_complete", 1001, "")
                         + partitions("partitions_assigned", 1002, 0, 1)
@@ -152,7 +153,7 @@ class VerifiableClientTest {
 
     @Test
     void aValueWithoutALoggedSendIsNotAPhantom() throws IOException {
-        String producer = acked(1, 0, 0, 1030) + failed(4, 1033) + failed(5, 1034);
+        String producer = acked(1, 0, 0, 1030) + failed(4, 1033) + failed(5, 1034) + ImportRun.TOOL_DATA;
         String consumer = read(1, 0, 0, 1020) + read(9, 0, 1, 1040) + consumed(0, 1, 2, 1040) + read(4, 1, 0, 1041);
         ImportedLogs found = ImportedLogs.of(folder, "producer.log", producer, "consumer.log", consumer);
         assertEquals("valid", check(found).outcome().json());

@@ -49,6 +49,7 @@ class HistoryInputsTest {
             {"timestamp":1000,"name":"producer_send_success","key":null,"value":"0","offset":0,"topic":"a","partition":0}
             {"timestamp":1001,"name":"producer_send_success","key":null,"value":"1","offset":1,"topic":"a","partition":0}
             {"timestamp":1002,"name":"producer_send_success","key":null,"value":"2","offset":2,"topic":"a","partition":0}
+            {"timestamp":1002,"name":"tool_data","sent":3,"acked":3}
             """;
     private static final String CONSUMER = """
             {"topic":"a","partition":0,"offset":0,"ts":1000,"key":null,"payload":"0"}
@@ -320,6 +321,7 @@ class HistoryInputsTest {
         return checked.output()
                 .lines()
                 .filter(line -> line.startsWith("{"))
+                .map(line -> line.replace("standard input", "2-consumer")) // a client is named after its file
                 .<JsonNode>map(line -> ((ObjectNode) JsonMapper.shared().readTree(line)).without("history"))
                 .toList();
     }

@@ -220,8 +220,14 @@ public final class ImportIndex implements ImportListener {
         return reads.repeated == reads.all;
     }
 
+    /** Returns whether the logs have several consumers, among which a group could have rebalanced. */
+    public boolean hasSeveralConsumers() {
+        return logs.stream().mapToInt(reads -> reads.consumers.size()).sum() > 1;
+    }
+
     /** The number of records that a log's consumers read, and how many of them earlier logs had read. */
     private static final class Reads {
+        private final Set<String> consumers = new HashSet<>();
         private long all;
         private long repeated;
         private boolean assigned;
@@ -316,6 +322,18 @@ public final class ImportIndex implements ImportListener {
     /** Returns whether a consumer's log shows that the value belongs to an aborted transaction. */
     boolean isAborted(String partition, String value) {
         return aborted.contains(partition, value);
+    }
+
+    /** Declares that clients have looked for records, even if they have found none. */
+    public void expectRecords() {
+        hasClientRecords = true;
+    }
+
+    /** Returns whether any file has a send of a value. */
+    boolean hasSend(String value) {
+        return sends.timesListed(value) > 0
+                || sends.unacknowledged().contains(value)
+                || !partitionsOfSends(value).isEmpty();
     }
 
     /** Returns whether any log other than a dump has a record. */
@@ -447,6 +465,7 @@ public final class ImportIndex implements ImportListener {
         boolean again = !observed.add(resolved, offset, value) && !observed.isRepeated(resolved, value);
         Reads reads = logs.get(logs.size() - 1);
         reads.all++;
+        reads.consumers.add(consumer);
         reads.repeated += again ? 1 : 0;
         rememberOffset(resolved, offset, value);
         endOffset(partition, offset + 1);

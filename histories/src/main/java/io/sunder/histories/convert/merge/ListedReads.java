@@ -51,9 +51,4 @@ final class ListedReads {
         int acknowledged = index.sends().timesListed(value);
         return (acknowledged == 0 && index.sends().unacknowledged().contains(value)) ? 1 : acknowledged;
     }
-
-    /** Like {@link #next(String, String)}, for a list of one consumer. */
-    Optional<Match> next(String value) {
-        return next("", value);
-    }
 }

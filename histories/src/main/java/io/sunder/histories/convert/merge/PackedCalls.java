@@ -30,6 +30,7 @@ public final class PackedCalls implements ImportListener {
     private int size;
     private long lastLine;
     private long lastNanos;
+    private boolean hasRecords;
     private boolean hasMissingEvidence;
 
     /** Reads the arguments of a call in the order in which they were stored, and makes the call. */
@@ -46,6 +47,11 @@ public final class PackedCalls implements ImportListener {
 
     public boolean hasMissingEvidence() {
         return hasMissingEvidence;
+    }
+
+    /** Returns whether any call has had the value of a record. */
+    public boolean hasRecords() {
+        return hasRecords;
     }
 
     public Cursor cursor() {
@@ -91,8 +97,9 @@ public final class PackedCalls implements ImportListener {
         return number(known);
     }
 
-    /** Stores a string that is mostly unique. */
+    /** Stores a string of a record, which is mostly unique. */
     private PackedCalls text(String text) {
+        hasRecords = true;
         long number = ValueSets.number(text);
         if (number == ValueSets.NOT_A_NUMBER) {
             texts.add(text);

@@ -30,6 +30,8 @@ public final class UnloggedSends implements ImportListener {
     private final Map<Match, String> producersOfAttempts = new LinkedHashMap<>();
     private ListedReads listedReads;
     private String producer = "";
+    /** Whether any value that was read has a send. If none has, assumed sends would hide that nothing matches. */
+    private boolean sharesValue;
 
     public UnloggedSends(ImportIndex index, ImportedEvents out) {
         this.index = index;
@@ -127,6 +129,7 @@ public final class UnloggedSends implements ImportListener {
      * @param mayBeUnlogged whether the logs may lack the send; if they cannot, the record is a phantom
      */
     private void observed(String partition, long offset, String value, boolean mayBeUnlogged) {
+        sharesValue = sharesValue || index.hasSend(value);
         String recordKey = index.observed().recordKey(partition, offset);
         boolean needed = index.sends().isEmpty() ? !recordKey.isEmpty() : mayBeUnlogged;
         if (needed && !invoked.contains(partition, value) && !index.hasLoggedSend(partition, value)) {
@@ -165,7 +168,8 @@ public final class UnloggedSends implements ImportListener {
         });
         long before = out.count();
         unmentioned.forEach((partition, value) -> {
-            if (claim(partition, value)) {
+            boolean assumed = sharesValue || index.sends().isEmpty() || index.isForeign(partition, value);
+            if (assumed && claim(partition, value)) {
                 invoke(partition, value, recordKeys.getOrDefault(new Match(partition, value), ""));
             }
         });

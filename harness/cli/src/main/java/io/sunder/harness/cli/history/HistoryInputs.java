@@ -7,6 +7,7 @@ import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.histories.convert.FileKind;
 import io.sunder.histories.convert.HistoryImport;
+import io.sunder.histories.convert.ImportFormats;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import java.nio.file.Path;
@@ -82,13 +83,23 @@ final class HistoryInputs {
                 // A file of unknown kind may be a damaged log, so the other logs must not be checked without it.
                 logs.add(file.input());
             } else {
-                inputs.add(file.input().requiring(requirements.requirements()));
+                HistoryInput input = file.input().requiring(requirements.requirements());
+                inputs.add(file.kind() == FileKind.UNKNOWN ? refusingOtherLogs(input) : input);
             }
         }
         if (merges) {
             inputs.add(imported(logs, lists));
         }
         return inputs;
+    }
+
+    private static HistoryInput refusingOtherLogs(HistoryInput input) {
+        Supplier<HistorySource> source = () -> {
+            HistorySource unknown = input.source().get();
+            ImportFormats.refuseOtherLog(unknown);
+            return unknown;
+        };
+        return new HistoryInput(input.origin(), input.files(), input.arguments(), source, input.temporary());
     }
 
     /** Logs do not show their settings, so {@code --contract} states them as it does for {@code sunder import}. */
