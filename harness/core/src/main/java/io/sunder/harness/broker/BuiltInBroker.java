@@ -3,6 +3,7 @@ package io.sunder.harness.broker;
 import io.sunder.harness.broker.metadata.BuiltInMetadataDecoder;
 import io.sunder.harness.broker.metadata.MetadataDecoder;
 import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.LinePattern;
 import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.proxy.frame.NewerVersions;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The built-in broker, which can have planted defects. It accepts Kafka's settings and runs from the build output. */
@@ -130,7 +130,7 @@ public record BuiltInBroker() implements JvmTarget {
                 kafka.role(),
                 kafka.truncation(),
                 kafka.important(),
-                Pattern.compile(kafka.warning() + "(?!.* is not a setting of this broker)"));
+                new LinePattern(kafka.warning() + "(?!.* is not a setting of this broker)"));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.sunder.harness.broker;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.extension.Extension;
 import io.sunder.harness.extension.Extensions;
+import io.sunder.harness.io.LinePattern;
 import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.files.CacheDirectory;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -87,8 +87,11 @@ public final class InternalNames {
     }
 
     /** Returns the longest run of plain words in a pattern, which is part of one string in Kafka's code. */
-    private static String longestPhrase(Pattern pattern) {
-        return Stream.of(pattern.pattern().replaceAll("\\\\.", ".").split("[^A-Za-z -]", -1))
+    private static String longestPhrase(LinePattern pattern) {
+        return Stream.of(pattern.toString()
+                        .replaceAll("\\\\[QE]", "")
+                        .replaceAll("\\\\.", ".")
+                        .split("[^A-Za-z -]", -1))
                 .map(String::strip)
                 .reduce("", BinaryOperator.maxBy(Comparator.comparingInt(String::length)));
     }

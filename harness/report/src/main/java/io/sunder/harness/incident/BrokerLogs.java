@@ -5,6 +5,7 @@ import io.sunder.harness.cluster.evidence.LogParser;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogLine;
 import io.sunder.harness.incident.LogFinding.Kind;
 import io.sunder.harness.incident.LoggedLeaders.LoggedState;
+import io.sunder.harness.io.LinePattern;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Truncated;
@@ -31,10 +32,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The server logs of a Kafka cluster that Sunder did not start. A report shows them, and no verdict depends on them.
@@ -47,29 +48,29 @@ public final class BrokerLogs {
     private static final int DETECTION_LINES = 1_000;
 
     /** A warning before a truncation. The groups are the partition, the offset and the high watermark. */
-    private static final Pattern BELOW_HIGH_WATERMARK =
-            Pattern.compile("Truncating (\\S+) to offset (\\d{1,18}) below high watermark (\\d{1,18})");
+    private static final LinePattern BELOW_HIGH_WATERMARK =
+            new LinePattern("Truncating (\\S+) to offset (\\d{1,18}) \\Qbelow high watermark\\E (\\d{1,18})");
 
     /** A leader's request to shrink the ISR. The groups are the partition and the high watermark. */
-    private static final Pattern SHRINKING_ISR =
-            Pattern.compile("\\[Partition (\\S+) broker=\\d+] Shrinking ISR [^(]*\\(highWatermark: (\\d{1,18})");
+    private static final LinePattern SHRINKING_ISR =
+            new LinePattern("\\[Partition (\\S+) broker=\\d+] \\QShrinking ISR\\E [^(]*\\(highWatermark: (\\d{1,18})");
 
-    private static final Pattern ELECTION_OR_TRUNCATION =
-            Pattern.compile("starts at leader epoch \\d|[Tt]runcating (?:\\S+ )?to offset \\d");
+    private static final LinePattern ELECTION_OR_TRUNCATION =
+            new LinePattern("\\Qstarts at leader epoch\\E \\d|[Tt]\\Qruncating\\E (?:\\S+ )?to offset \\d");
 
     /** Log recovery cuts a segment before its first damaged batch. The groups are the partition and the offset. */
-    private static final Pattern DAMAGED_SEGMENT = Pattern.compile(
-            "LogLoader partition=([\\w.-]+), [^]]*] Corruption found in segment \\d+[^,]*, truncating to offset (\\d{1,18})");
+    private static final LinePattern DAMAGED_SEGMENT = new LinePattern(
+            "LogLoader partition=([\\w.-]+), [^]]*] \\QCorruption found in segment\\E \\d+[^,]*, truncating to offset (\\d{1,18})");
 
     /** The start of a line of a history, in JSON or EDN. */
     private static final Pattern HISTORY_ROW = Pattern.compile("[\\s\\[(]*(?:#\\S+ ?)?\\{");
 
     private static final Pattern ZEROS_BEFORE_TEXT = Pattern.compile("\\x00++[^\\x00]++");
 
-    private static final Pattern NODE_IN_LINE =
-            Pattern.compile("\\[(?:\\w+ id|\\w+ (?:\\S+ )?broker|ReplicaFetcher replicaId)=(\\d{1,9})[],]");
-    private static final Pattern NODE_IN_PATH =
-            Pattern.compile("(?:broker|kafka|controller)[-_]?(\\d{1,9})(?!\\.?\\d)");
+    private static final LinePattern NODE_IN_LINE = new LinePattern(
+            "\\[(?:\\w++\\Q id=\\E|\\w++ (?:\\S++ )?\\Qbroker=\\E|ReplicaFetcher \\QreplicaId=\\E)(\\d{1,9})[],]");
+    private static final LinePattern NODE_IN_PATH =
+            new LinePattern("(?:broker|kafka|controller)[-_]?(\\d{1,9})(?!\\.?\\d)");
 
     private final Optional<Instant> start;
     private final ZoneId zone;
@@ -85,6 +86,7 @@ public final class BrokerLogs {
     private final List<String> skippedFiles = new ArrayList<>();
     private final Set<String> damage = new LinkedHashSet<>();
     private long parsedChanges;
+    private @Nullable List<LogFinding> findings;
 
     private BrokerLogs(Optional<Instant> start, ZoneId zone) {
         this.start = start;
@@ -139,7 +141,7 @@ public final class BrokerLogs {
         return firstLines(file).orElse(List.of()).stream()
                 .anyMatch(line -> TimedLine.parse(line, ZoneOffset.UTC).isPresent()
                         || TimedLine.hasLevel(line)
-                        || ELECTION_OR_TRUNCATION.matcher(line).find());
+                        || ELECTION_OR_TRUNCATION.isIn(line));
     }
 
     private static Optional<List<String>> firstLines(HistorySource file) {
@@ -170,8 +172,7 @@ public final class BrokerLogs {
                 Optional<TimedLine> parsed = parser.next(line);
                 if (parsed.isEmpty() && TimedLine.isDamaged(line)) {
                     damage.accept(file.where() + " has JSON lines that cannot be read");
-                } else if (parsed.isEmpty()
-                        && (ELECTION_OR_TRUNCATION.matcher(line).find() || LoggedFailures.isFailure(line))) {
+                } else if (parsed.isEmpty() && (ELECTION_OR_TRUNCATION.isIn(line) || LoggedFailures.isFailure(line))) {
                     damage.accept(
                             file.where()
                                     + " has elections, truncations or failures without a timestamp such as 2025-10-16 09:30:00");
@@ -184,19 +185,28 @@ public final class BrokerLogs {
     }
 
     private void add(HistorySource file) {
-        Map<String, Integer> firstNodes = scan(file, zone, ignored -> {}, all -> {
-            Map<String, Integer> bySource = new HashMap<>();
-            all.filter(line -> !bySource.containsKey(line.source()))
-                    .forEach(line -> node(NODE_IN_LINE, line.text()).ifPresent(id -> bySource.put(line.source(), id)));
-            return bySource;
-        });
+        Map<String, Integer> firstNodes = firstNodes(file);
         if (!scan(file, zone, damage::add, all -> add(file, all, firstNodes))) {
             skippedFiles.add(file.where());
         }
     }
 
-    private static Optional<Integer> node(Pattern pattern, String text) {
-        return pattern.matcher(text).results().findFirst().map((MatchResult id) -> Integer.valueOf(id.group(1)));
+    /** Returns the first node that each source in a file names. The later lines of a source are not parsed. */
+    private Map<String, Integer> firstNodes(HistorySource file) {
+        Map<String, Integer> bySource = new HashMap<>();
+        TimedLine.Parser parser = new TimedLine.Parser(zone);
+        try (TextLines in = TextLines.ofServers(file)) {
+            texts(in)
+                    .filter(text -> !bySource.containsKey(TimedLine.source(text)))
+                    .forEach(text -> parser.next(text)
+                            .ifPresent(line -> node(NODE_IN_LINE, line.text())
+                                    .ifPresent(id -> bySource.putIfAbsent(line.source(), id))));
+        }
+        return bySource;
+    }
+
+    private static Optional<Integer> node(LinePattern pattern, String text) {
+        return pattern.find(text).map(id -> Integer.valueOf(id.group(1)));
     }
 
     /**
@@ -217,20 +227,17 @@ public final class BrokerLogs {
             int node = nodes.computeIfAbsent(
                     line.source(),
                     source -> node(NODE_IN_PATH, source + file.where()).orElse(-1));
-            if (node < 0
-                    && !firstNodes.isEmpty()
-                    && !ELECTION_OR_TRUNCATION.matcher(line.text()).find()) {
+            if (node < 0 && !firstNodes.isEmpty() && !ELECTION_OR_TRUNCATION.isIn(line.text())) {
                 continue; // another service of the same Compose project
             }
             anonymous |= node < 0;
             loggedNodes.add(node);
             failed |= failures.add(node, line);
             long ms = Duration.between(start.orElseThrow(), line.time()).toMillis();
-            String name = "node-" + node;
             String stamp = "[" + line.time() + "] ";
             addUnobserved(node, ms, line.text());
             parser.parse(node, ms, stamp + line.text(), stamp.length())
-                    .ifPresent(text -> lines.add(new LogLine(ms, name, text)));
+                    .ifPresent(text -> lines.add(new LogLine(ms, "node-" + node, text)));
             known |= restarts.add(node, TimeUnit.MILLISECONDS.toNanos(ms), line.text());
             known |= leaders.add(node, ms, line.text()) || (!known && parser.isImportant(line.text()));
         }
@@ -244,19 +251,22 @@ public final class BrokerLogs {
     /** Adds the changes that a run need not read from logs, because it observes the replicas. */
     private void addUnobserved(int node, long ms, String text) {
         long nanos = TimeUnit.MILLISECONDS.toNanos(ms);
-        Matcher warning = BELOW_HIGH_WATERMARK.matcher(text);
-        Matcher shrinking = SHRINKING_ISR.matcher(text);
-        Matcher damage = DAMAGED_SEGMENT.matcher(text);
-        if (warning.find()) {
-            add(warning.group(1), highWatermark(node, nanos, warning.group(3)));
+        Optional<MatchResult> warning = BELOW_HIGH_WATERMARK.find(text);
+        Optional<MatchResult> shrinking = SHRINKING_ISR.find(text);
+        Optional<MatchResult> damage = DAMAGED_SEGMENT.find(text);
+        if (warning.isPresent()) {
+            add(warning.get().group(1), highWatermark(node, nanos, warning.get().group(3)));
             announcedTruncations
-                    .computeIfAbsent(warning.group(1), name -> new LinkedHashSet<>())
-                    .add(new Truncated(node, nanos, Long.parseLong(warning.group(2)), OptionalLong.empty(), false));
-        } else if (shrinking.find()) {
-            add(shrinking.group(1), highWatermark(node, nanos, shrinking.group(2)));
-        } else if (damage.find()) {
-            long offset = Long.parseLong(damage.group(2));
-            add(damage.group(1), new Truncated(node, nanos, offset, OptionalLong.empty(), true));
+                    .computeIfAbsent(warning.get().group(1), name -> new LinkedHashSet<>())
+                    .add(new Truncated(
+                            node, nanos, Long.parseLong(warning.get().group(2)), OptionalLong.empty(), false));
+        } else if (shrinking.isPresent()) {
+            add(
+                    shrinking.get().group(1),
+                    highWatermark(node, nanos, shrinking.get().group(2)));
+        } else if (damage.isPresent()) {
+            long offset = Long.parseLong(damage.get().group(2));
+            add(damage.get().group(1), new Truncated(node, nanos, offset, OptionalLong.empty(), true));
         }
     }
 
@@ -273,7 +283,14 @@ public final class BrokerLogs {
      * Returns the losses and failures by kind, then those of internal topics last, and otherwise by time. Of findings
      * with the same summary, only the first is returned.
      */
-    public List<LogFinding> findings() {
+    public synchronized List<LogFinding> findings() {
+        if (findings == null) {
+            findings = List.copyOf(derivedFindings());
+        }
+        return findings;
+    }
+
+    private List<LogFinding> derivedFindings() {
         List<LogFinding> all = new ArrayList<>(failures.findings());
         for (String name : loggedPartitions()) {
             List<LoggedChange> byTime = LoggedRemovals.inOrder(changes(name));
@@ -368,24 +385,27 @@ public final class BrokerLogs {
         Set<String> names = new TreeSet<>(changes.keySet());
         names.addAll(leaders.partitions());
         List<String> sorted = new ArrayList<>(names);
-        sorted.sort(Comparator.comparingInt((String name) -> -changes(name).size()));
+        Map<String, Integer> counts = names.stream()
+                .collect(Collectors.toMap(name -> name, name -> changes(name).size()));
+        sorted.sort(Comparator.comparing(counts::get, Comparator.reverseOrder()));
         return sorted;
     }
 
     /** Returns the role changes, truncations and other changes of a partition's replicas. */
     public List<LoggedChange> changes(String partition) {
         Set<LoggedChange> logged = changes.getOrDefault(partition, Set.of());
+        record Cut(int broker, long offset) {}
+        Map<Cut, Long> lastTimes = new HashMap<>();
+        for (LoggedChange change : logged) {
+            if (change instanceof Truncated cut) {
+                lastTimes.merge(new Cut(cut.broker(), cut.truncatedTo()), cut.time(), Math::max);
+            }
+        }
         // A log at the level WARN has only the warning.
         Stream<Truncated> onlyAnnounced = announcedTruncations.getOrDefault(partition, Set.of()).stream()
-                .filter(announced -> logged.stream().noneMatch(change -> carriesOut(change, announced)));
+                .filter(cut ->
+                        lastTimes.getOrDefault(new Cut(cut.broker(), cut.truncatedTo()), Long.MIN_VALUE) < cut.time());
         return Stream.concat(logged.stream(), onlyAnnounced).toList();
-    }
-
-    private static boolean carriesOut(LoggedChange change, Truncated announced) {
-        return change instanceof Truncated cut
-                && cut.broker() == announced.broker()
-                && cut.truncatedTo() == announced.truncatedTo()
-                && cut.time() >= announced.time();
     }
 
     /** Returns the leaders and ISRs of a partition, by time. */

@@ -1,5 +1,6 @@
 package io.sunder.harness.incident;
 
+import io.sunder.harness.io.LinePattern;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -7,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Derives the leaders and ISRs of partitions from Kafka's log lines, for a cluster that no observer has polled. */
@@ -15,22 +16,22 @@ public final class LoggedLeaders {
     private static final int UNKNOWN = -1;
 
     /** A line about the state of a partition. Of the three groups, one has the partition. */
-    private static final Pattern SUBJECT =
-            Pattern.compile("(?:Leader|Follower) (\\S+) (?:with topic id \\S+ )?starts at leader epoch"
-                    + "|\\[Partition (\\S+) broker=\\d+] (?:ISR updated to|(?:Shrinking|Expanding) ISR from)"
-                    + "|(?:Skipped the become-\\w+ state|partition) change for ([\\w.-]+-\\d+) ");
+    private static final LinePattern SUBJECT =
+            new LinePattern("(?:Leader|Follower) (\\S+) (?:with topic id \\S+ )?\\Qstarts at leader epoch\\E"
+                    + "|\\[Partition (\\S+) broker=\\d+] (?:\\QISR updated to\\E|(?:Shrinking|Expanding) \\QISR from\\E)"
+                    + "|(?:Skipped the become-\\w+ state|partition)\\Q change for \\E([\\w.-]+-\\d+) ");
 
-    private static final Pattern OF_LEADER = Pattern.compile("Leader \\S+ .*starts at|ISR updated to");
-    private static final Pattern LEADER =
-            Pattern.compile("(?:Current leader is | leader=| leader: -?\\d+ -> )(-?\\d{1,9})");
-    private static final Pattern EPOCH =
-            Pattern.compile("(?:at leader epoch |leaderEpoch=|leaderEpoch: \\d+ -> )(\\d{1,9})");
-    private static final Pattern PARTITION_EPOCH = Pattern.compile(
+    private static final LinePattern OF_LEADER = new LinePattern("Leader \\S+ .*starts at|ISR updated to");
+    private static final LinePattern LEADER =
+            new LinePattern("(?:\\QCurrent leader is \\E|\\Q leader=\\E|\\Q leader: \\E-?\\d+ -> )(-?\\d{1,9})");
+    private static final LinePattern EPOCH =
+            new LinePattern("(?:at leader epoch |leaderEpoch=|leaderEpoch: \\d+ -> )(\\d{1,9})");
+    private static final LinePattern PARTITION_EPOCH = new LinePattern(
             "(?:partition epoch |partitionEpoch=|partitionEpoch: \\d+ -> |ersion updated to \\[?)(\\d{1,9})");
-    private static final Pattern ISR =
-            Pattern.compile("(?:ISR \\[|isr=\\[|isr: \\[[\\d, ]*] -> \\[|ISR updated to \\[?)([\\d, ]*)");
-    private static final Pattern REQUESTED_ISR =
-            Pattern.compile("(?:Shrinking|Expanding) ISR from [\\d,]+ to ([\\d,]+)");
+    private static final LinePattern ISR =
+            new LinePattern("(?:ISR \\[|isr=\\[|isr: \\[[\\d, ]*] -> \\[|ISR updated to \\[?)([\\d, ]*)");
+    private static final LinePattern REQUESTED_ISR =
+            new LinePattern("(?:Shrinking|Expanding) \\QISR from\\E [\\d,]+ to ([\\d,]+)");
     private static final Pattern ID = Pattern.compile("\\d{1,9}");
 
     /**
@@ -57,33 +58,33 @@ public final class LoggedLeaders {
 
     /** Adds a line of a node, and returns whether it is about the state of a partition. */
     boolean add(int node, long ms, String text) {
-        Matcher subject = SUBJECT.matcher(text);
-        if (!subject.find()) {
+        Optional<MatchResult> subject = SUBJECT.find(text);
+        if (subject.isEmpty()) {
             return false;
         }
-        String partition = subject.group(subject.group(1) != null ? 1 : subject.group(2) != null ? 2 : 3);
+        String partition = subject.get()
+                .group(subject.get().group(1) != null ? 1 : subject.get().group(2) != null ? 2 : 3);
         List<Update> ofPartition = updates.computeIfAbsent(partition, name -> new ArrayList<>());
         Optional<List<Integer>> requested = ids(REQUESTED_ISR, text);
         if (requested.isPresent()) {
             requests.computeIfAbsent(partition, name -> new ArrayList<>())
                     .add(new LoggedState(ms, node, UNKNOWN, requested.get()));
         } else {
-            Optional<Integer> leader =
-                    OF_LEADER.matcher(subject.group()).find() ? Optional.of(node) : number(LEADER, text);
+            Optional<Integer> leader = OF_LEADER.isIn(subject.get().group()) ? Optional.of(node) : number(LEADER, text);
             ofPartition.add(new Update(ms, leader, number(EPOCH, text), number(PARTITION_EPOCH, text), ids(ISR, text)));
         }
         return true;
     }
 
-    private static Optional<String> group(Pattern pattern, String text) {
-        return pattern.matcher(text).results().findFirst().map(found -> found.group(1));
+    private static Optional<String> group(LinePattern pattern, String text) {
+        return pattern.find(text).map(found -> found.group(1));
     }
 
-    private static Optional<Integer> number(Pattern pattern, String text) {
+    private static Optional<Integer> number(LinePattern pattern, String text) {
         return group(pattern, text).map(Integer::valueOf);
     }
 
-    private static Optional<List<Integer>> ids(Pattern pattern, String text) {
+    private static Optional<List<Integer>> ids(LinePattern pattern, String text) {
         return group(pattern, text)
                 .map(list -> ID.matcher(list)
                         .results()

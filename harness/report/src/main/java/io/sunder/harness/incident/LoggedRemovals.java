@@ -1,6 +1,7 @@
 package io.sunder.harness.incident;
 
 import io.sunder.harness.incident.LogFinding.Kind;
+import io.sunder.histories.check.timeline.BinarySearch;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Role;
 import io.sunder.histories.history.event.LoggedChange.RoleChange;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Finds the offsets that the replicas of one partition have lost, in the changes that their brokers logged.
@@ -33,6 +36,9 @@ final class LoggedRemovals {
     private final String partition;
     private final Instant start;
     private final List<RoleChange> elections;
+    private final Map<Integer, List<RoleChange>> electionsByBroker;
+    private final Map<Long, List<RoleChange>> electionsByLogEnd;
+    private final Map<Long, List<RoleChange>> electionsByEpoch;
     private final List<LogFinding> removals = new ArrayList<>();
 
     // By broker: its last role change, the same unless it has truncated since, and its high watermark.
@@ -56,6 +62,9 @@ final class LoggedRemovals {
                 .map(RoleChange.class::cast)
                 .filter(change -> change.role() == Role.LEADER)
                 .toList();
+        this.electionsByBroker = elections.stream().collect(Collectors.groupingBy(RoleChange::broker));
+        this.electionsByLogEnd = elections.stream().collect(Collectors.groupingBy(RoleChange::logEnd));
+        this.electionsByEpoch = elections.stream().collect(Collectors.groupingBy(RoleChange::epoch));
     }
 
     /**
@@ -162,20 +171,18 @@ final class LoggedRemovals {
      */
     private Optional<RoleChange> election(LoggedChange.Truncated cut) {
         RoleChange role = roles.get(cut.broker());
-        long ledEpoch = elections.stream()
-                .filter(leader -> leader.broker() == cut.broker() && leader.time() < cut.time())
-                .mapToLong(RoleChange::epoch)
-                .reduce(-1, (first, second) -> second);
-        List<RoleChange> earlier = elections.stream()
-                .filter(leader -> role == null ? leader.time() <= cut.time() : leader.epoch() <= role.epoch())
-                .filter(leader -> leader.broker() != cut.broker() && leader.epoch() > ledEpoch)
-                .toList();
-        return earlier.stream()
-                .filter(leader -> leader.logEnd() == cut.truncatedTo())
+        List<RoleChange> own = electionsByBroker.getOrDefault(cut.broker(), List.of());
+        int led = BinarySearch.countWhile(own.size(), i -> own.get(i).time() < cut.time());
+        long ledEpoch = led == 0 ? -1 : own.get(led - 1).epoch();
+        Predicate<RoleChange> earlier =
+                leader -> (role == null ? leader.time() <= cut.time() : leader.epoch() <= role.epoch())
+                        && leader.broker() != cut.broker()
+                        && leader.epoch() > ledEpoch;
+        List<RoleChange> ofEpoch = role == null ? elections : electionsByEpoch.getOrDefault(role.epoch(), List.of());
+        return electionsByLogEnd.getOrDefault(cut.truncatedTo(), List.of()).stream()
+                .filter(earlier)
                 .findFirst()
-                .or(() -> earlier.stream()
-                        .filter(leader -> role == null || leader.epoch() == role.epoch())
-                        .reduce((first, second) -> second));
+                .or(() -> ofEpoch.reversed().stream().filter(earlier).findFirst());
     }
 
     private void add(LoggedChange change, long first, long committed, String summary, String circumstances) {

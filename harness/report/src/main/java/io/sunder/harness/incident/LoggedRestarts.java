@@ -1,5 +1,6 @@
 package io.sunder.harness.incident;
 
+import io.sunder.harness.io.LinePattern;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Role;
 import io.sunder.histories.history.event.LoggedChange.RoleChange;
@@ -10,9 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.regex.MatchResult;
 
 /** Finds the replicas that came back from a crash or on an empty disk, and the log end offsets that they had then. */
 final class LoggedRestarts {
@@ -20,13 +21,14 @@ final class LoggedRestarts {
     private static final String EMPTY_DIRECTORY = "No logs found to be loaded";
 
     /** Up to Kafka 3.4, the first message is also that of an empty log directory. The group is the partition. */
-    private static final Pattern RECOVERY = Pattern.compile(
-            "since no clean shutdown file was found|partition=([\\w.-]+), [^]]*] Recovering unflushed segment");
+    private static final LinePattern RECOVERY = new LinePattern(
+            "\\Qsince no clean shutdown file was found\\E|partition=([\\w.-]+), [^]]*] \\QRecovering unflushed segment\\E");
 
-    private static final Pattern LOADED =
-            Pattern.compile("Completed load of Log\\(dir=[^,]*[/\\\\]([\\w.-]+-\\d+), .*?logEndOffset=(\\d{1,18})");
+    private static final LinePattern LOADED = new LinePattern(
+            "\\QCompleted load of Log\\E\\(dir=[^,]*[/\\\\]([\\w.-]+-\\d+), .*?logEndOffset=(\\d{1,18})");
 
-    private static final Pattern DELETED = Pattern.compile("Log for partition (\\S+) is renamed to .* deletion");
+    private static final LinePattern DELETED =
+            new LinePattern("Log for partition (\\S+) \\Qis renamed to\\E .* deletion");
 
     /**
      * The return of a replica. Times are in nanoseconds.
@@ -56,21 +58,25 @@ final class LoggedRestarts {
 
     /** Adds a line of a broker, and returns whether it has the log end offset of a partition. */
     boolean add(int broker, long nanos, String text) {
-        Matcher recovery = RECOVERY.matcher(text);
-        Matcher load = LOADED.matcher(text);
-        Matcher deletion = DELETED.matcher(text);
-        if (deletion.find()) {
+        Optional<MatchResult> recovery = RECOVERY.find(text);
+        Optional<MatchResult> load = LOADED.find(text);
+        Optional<MatchResult> deletion = DELETED.find(text);
+        if (deletion.isPresent()) {
             deletions
-                    .computeIfAbsent(deletion.group(1), any -> new ArrayList<>())
+                    .computeIfAbsent(deletion.get().group(1), any -> new ArrayList<>())
                     .add(new LogEnd(broker, nanos, 0, Occasion.DELETION));
-        } else if (recovery.find()) {
-            Scope scope = new Scope(broker, recovery.group(1) == null ? ALL_PARTITIONS : recovery.group(1));
+        } else if (recovery.isPresent()) {
+            Scope scope = new Scope(
+                    broker,
+                    recovery.get().group(1) == null
+                            ? ALL_PARTITIONS
+                            : recovery.get().group(1));
             recoveries.computeIfAbsent(scope, any -> new TreeSet<>()).add(nanos);
         } else if (text.contains(EMPTY_DIRECTORY)) {
             emptyStarts.computeIfAbsent(broker, any -> new TreeSet<>()).add(nanos);
-        } else if (load.find()) {
-            loads.computeIfAbsent(load.group(1), any -> new ArrayList<>())
-                    .add(new LogEnd(broker, nanos, Long.parseLong(load.group(2)), Occasion.LOAD));
+        } else if (load.isPresent()) {
+            loads.computeIfAbsent(load.get().group(1), any -> new ArrayList<>())
+                    .add(new LogEnd(broker, nanos, Long.parseLong(load.get().group(2)), Occasion.LOAD));
             return true;
         }
         return false;
@@ -91,6 +97,7 @@ final class LoggedRestarts {
     /** Returns the restarts of a partition's replicas by time, given the changes that the replicas logged. */
     List<Restart> of(String partition, List<LoggedChange> changes) {
         List<Restart> restarts = new ArrayList<>();
+        Map<Map.Entry<Integer, Long>, Restart> lastByPlace = new HashMap<>();
         Map<Integer, LogEnd> latest = new HashMap<>();
         for (LogEnd end : logEnds(partition, changes)) {
             if (end.occasion == Occasion.DELETION) {
@@ -106,15 +113,15 @@ final class LoggedRestarts {
             boolean isNew = created && before == null && !(emptied && succeedsLeader(end, changes));
             if (end.occasion == Occasion.CUT || ((recovered || emptied) && !isNew)) {
                 // A broker may crash again before it has fetched anything.
-                List<Restart> same = restarts.stream()
-                        .filter(earlier -> earlier.broker == end.broker && earlier.logEnd == end.offset)
-                        .toList();
-                boolean cut = end.occasion == Occasion.CUT || same.stream().anyMatch(Restart::cut);
+                Map.Entry<Integer, Long> place = Map.entry(end.broker, end.offset);
+                Restart same = lastByPlace.get(place);
+                boolean cut = end.occasion == Occasion.CUT || (same != null && same.cut);
                 boolean shortened = cut
                         || emptied
-                        || same.stream().anyMatch(Restart::shortened)
+                        || (same != null && same.shortened)
                         || (before != null && end.offset < before.offset && end.occasion != Occasion.TRUNCATION);
                 restarts.add(new Restart(end.broker, lastSeen, end.time, end.offset, cut, shortened));
+                lastByPlace.put(place, restarts.getLast());
             }
         }
         return restarts;

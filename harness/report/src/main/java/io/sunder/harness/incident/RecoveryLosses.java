@@ -3,6 +3,7 @@ package io.sunder.harness.incident;
 import io.sunder.harness.incident.LogFinding.Kind;
 import io.sunder.harness.incident.LoggedLeaders.LoggedState;
 import io.sunder.harness.incident.LoggedRestarts.Restart;
+import io.sunder.histories.check.timeline.BinarySearch;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.AppliedState;
 import io.sunder.histories.history.event.LoggedChange.Role;
@@ -11,6 +12,8 @@ import io.sunder.histories.history.event.LoggedChange.Truncated;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,8 +34,13 @@ final class RecoveryLosses {
     private final Instant start;
     private final Set<Integer> replicas;
     private final List<Restart> restarts;
-    private final List<LoggedChange> changes;
-    private final List<LoggedState> states;
+    private final Map<Integer, List<Restart>> restartsByBroker;
+
+    /** By offset, the truncations of followers. */
+    private final Map<Long, List<Truncated>> truncations = new HashMap<>();
+
+    /** By leader epoch, the first ISR that is known. */
+    private final Map<Long, List<Integer>> firstIsrs = new HashMap<>();
 
     /** The elections and ISR updates, which show that their broker led the partition. */
     private final List<LoggedChange> leaderships;
@@ -49,48 +57,71 @@ final class RecoveryLosses {
         this.start = start;
         this.replicas = replicas;
         this.restarts = restarts;
-        this.changes = changes;
-        this.states = states;
-        this.leaderships = changes.stream()
-                .filter(change -> change instanceof RoleChange role
-                        ? role.role() == Role.LEADER && !isReplayed(role)
-                        : change instanceof AppliedState state && state.fromResponse())
+        this.restartsByBroker = restarts.stream().collect(Collectors.groupingBy(Restart::broker));
+        for (LoggedState state : states) {
+            if (!state.isr().isEmpty()) {
+                firstIsrs.putIfAbsent((long) state.epoch(), state.isr());
+            }
+        }
+        List<LoggedChange> roles = new ArrayList<>();
+        for (LoggedChange change : changes) {
+            if (change instanceof Truncated cut && !cut.recovery()) {
+                truncations
+                        .computeIfAbsent(cut.truncatedTo(), any -> new ArrayList<>())
+                        .add(cut);
+            } else if (change instanceof RoleChange || (change instanceof AppliedState state && state.fromResponse())) {
+                roles.add(change);
+            }
+        }
+        Set<LoggedChange> replayed = new HashSet<>();
+        roles.stream()
+                .collect(Collectors.groupingBy(LoggedChange::broker))
+                .values()
+                .forEach(own -> addReplayed(own, replayed));
+        this.leaderships = roles.stream()
+                .filter(change -> !(change instanceof RoleChange role)
+                        || (role.role() == Role.LEADER && !replayed.contains(role)))
                 .toList();
     }
 
     /**
-     * Returns whether a role change only repeats the role from before a restart. A broker that starts logs its former
-     * role first, and gives that up without having changed its log or the ISR. The only member of an ISR may have been
-     * elected instead, unless it has logged that epoch before.
+     * Finds the role changes of one broker that only repeat the role from before a restart. A broker that starts logs
+     * its former role first, and gives that up without having changed its log or the ISR. The only member of an ISR may
+     * have been elected instead, unless it has logged that epoch before.
      */
-    private boolean isReplayed(RoleChange role) {
-        List<LoggedChange> own = changes.stream()
-                .filter(change -> change.broker() == role.broker())
-                .filter(change ->
-                        change instanceof RoleChange || (change instanceof AppliedState state && state.fromResponse()))
-                .toList();
-        int index = own.indexOf(role);
-        long previous = index == 0 ? Long.MIN_VALUE : own.get(index - 1).time();
-        boolean repeated = own.subList(0, index).stream()
-                .anyMatch(change -> change instanceof RoleChange former && former.epoch() == role.epoch());
-        return hasRestarted(role.broker(), previous, role.time())
-                && (repeated || !isAloneInIsr(role))
-                && index + 1 < own.size()
-                && own.get(index + 1) instanceof RoleChange next
-                && next.logEnd() == role.logEnd();
+    private void addReplayed(List<LoggedChange> own, Set<LoggedChange> replayed) {
+        Set<Long> epochs = new HashSet<>();
+        for (int i = 0; i + 1 < own.size(); i++) {
+            if (own.get(i) instanceof RoleChange role) {
+                long previous = i == 0 ? Long.MIN_VALUE : own.get(i - 1).time();
+                boolean repeated = !epochs.add(role.epoch());
+                List<Restart> ofBroker = restartsByBroker.getOrDefault(role.broker(), List.of());
+                if (countUntil(ofBroker, role.time()) > countUntil(ofBroker, previous)
+                        && (repeated || !isAloneInIsr(role))
+                        && own.get(i + 1) instanceof RoleChange next
+                        && next.logEnd() == role.logEnd()) {
+                    replayed.add(role);
+                }
+            }
+        }
     }
 
-    private boolean hasRestarted(int broker, long after, long until) {
-        return restarts.stream().anyMatch(one -> one.broker() == broker && one.time() > after && one.time() <= until);
+    private static int countUntil(List<Restart> byTime, long time) {
+        return BinarySearch.countWhile(byTime.size(), i -> byTime.get(i).time() <= time);
+    }
+
+    private int leadershipsBefore(long time) {
+        return BinarySearch.countWhile(
+                leaderships.size(), i -> leaderships.get(i).time() < time);
     }
 
     /** Returns the cuts, and the probable and possible losses. */
     List<LogFinding> findings() {
         List<LogFinding> findings = new ArrayList<>();
         for (Restart restart : restarts) {
-            Optional<LoggedChange> next = leaderships.stream()
-                    .filter(leadership -> leadership.time() >= restart.time())
-                    .findFirst();
+            int before = leadershipsBefore(restart.time());
+            Optional<LoggedChange> next =
+                    before < leaderships.size() ? Optional.of(leaderships.get(before)) : Optional.empty();
             Map<Integer, Restart> outage = outage(next.map(LoggedChange::time).orElse(Long.MAX_VALUE));
             if (restart.shortened()) {
                 findings.add(cut(restart, next, outage));
@@ -109,18 +140,20 @@ final class RecoveryLosses {
     private Map<Integer, Restart> outage(long time) {
         long lastLed = leaderBefore(time).map(LoggedChange::time).orElse(Long.MIN_VALUE);
         Map<Integer, Restart> outage = new TreeMap<>();
-        for (Restart restart : restarts) {
-            if (restart.time() > lastLed && restart.time() <= time) {
-                outage.put(restart.broker(), restart);
-            } else if (restart.time() > time && restart.lastSeen() < time) {
-                outage.putIfAbsent(restart.broker(), restart);
+        restartsByBroker.forEach((broker, own) -> {
+            int until = countUntil(own, time);
+            if (until > countUntil(own, lastLed)) {
+                outage.put(broker, own.get(until - 1));
+            } else if (until < own.size() && own.get(until).lastSeen() < time) {
+                outage.put(broker, own.get(until));
             }
-        }
+        });
         return outage;
     }
 
     private Optional<LoggedChange> leaderBefore(long time) {
-        return leaderships.stream().filter(one -> one.time() < time).reduce((earlier, later) -> later);
+        int before = leadershipsBefore(time);
+        return before == 0 ? Optional.empty() : Optional.of(leaderships.get(before - 1));
     }
 
     /** Returns whether the partition continued from a recovered log. If no leader is known, the longest one counts. */
@@ -137,21 +170,13 @@ final class RecoveryLosses {
 
     /** Returns whether another replica has truncated its log to the end of a recovered one. */
     private boolean isFollowed(Restart restart) {
-        return changes.stream()
-                .anyMatch(change -> change instanceof Truncated cut
-                        && !cut.recovery()
-                        && cut.broker() != restart.broker()
-                        && cut.time() >= restart.time()
-                        && cut.truncatedTo() == restart.logEnd());
+        return truncations.getOrDefault(restart.logEnd(), List.of()).reversed().stream()
+                .takeWhile(cut -> cut.time() >= restart.time())
+                .anyMatch(cut -> cut.broker() != restart.broker());
     }
 
     private boolean isAloneInIsr(LoggedChange leadership) {
-        return leadership instanceof RoleChange role
-                && states.stream()
-                        .filter(state ->
-                                state.epoch() == role.epoch() && !state.isr().isEmpty())
-                        .limit(1)
-                        .anyMatch(state -> state.isr().equals(List.of(role.broker())));
+        return leadership instanceof RoleChange role && List.of(role.broker()).equals(firstIsrs.get(role.epoch()));
     }
 
     private Optional<LogFinding> loss(Restart kept, Optional<LoggedChange> next, Map<Integer, Restart> outage) {

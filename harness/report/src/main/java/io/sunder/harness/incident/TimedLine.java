@@ -1,11 +1,14 @@
 package io.sunder.harness.incident;
 
+import io.sunder.harness.io.LinePattern;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 record TimedLine(String source, Instant time, String text) {
     /** Kafka's own layout is {@code [2025-10-16 09:30:00,123] }; others differ in brackets, precision and zone. */
     private static final Pattern TIMESTAMP =
-            Pattern.compile("^.{0,200}?(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d:\\d\\d)"
+            Pattern.compile(".{0,200}?(\\d{4})-(\\d\\d)-(\\d\\d)[T ](\\d\\d):(\\d\\d):(\\d\\d)"
                     + "(?:[.,](\\d{1,9}))?(?:(Z|[+-]\\d\\d(?::?\\d\\d)?)| ([+-]\\d\\d:?\\d\\d))?]? ");
 
     /** A JSON object, after what Compose or kubectl put before each line. */
@@ -34,9 +37,10 @@ record TimedLine(String source, Instant time, String text) {
     private static final Pattern SOURCE = Pattern.compile("(\\S{1,200}) +\\| |\\[(pod/[^]]{1,200})] "
             + "|(?:\\p{L}{3} [ \\d]\\d [\\d:.]{8,15}|\\d{4}-\\S{15,30}) (\\S{1,200}) [\\w.@-]{1,200}\\[\\d+]: ");
 
-    private static final Pattern LEVEL =
-            Pattern.compile("(?:^|[\\s\\[]|\"level\": ?\")(?:DEBUG|INFO|WARN|ERROR|FATAL)\\b");
-    private static final Pattern EXCEPTION = Pattern.compile("\\b[A-Z]\\w{0,100}(?:Exception|Error)(?:: .{1,200}|$)");
+    private static final LinePattern LEVEL =
+            new LinePattern("(?:^|[\\s\\[]|\"level\": ?\")(?:DEBUG|INFO|WARN|ERROR|FATAL)\\b");
+    private static final LinePattern EXCEPTION =
+            new LinePattern("\\b[A-Z]\\w{0,100}(?:\\QException\\E|\\QError\\E)(?:: .{1,200}|$)");
 
     /** A greater number of seconds would be beyond the year 5000, so it is a number of milliseconds. */
     private static final double MAX_EPOCH_SECONDS = 1e11;
@@ -70,19 +74,19 @@ record TimedLine(String source, Instant time, String text) {
     }
 
     static boolean hasLevel(String line) {
-        return LEVEL.matcher(line).find();
+        return LEVEL.isIn(line);
     }
 
     /** Returns the simple name and the message of the first exception that this line names. */
     Optional<String> exception() {
-        return EXCEPTION
-                .matcher(text)
-                .results()
-                .findFirst()
-                .map(found -> found.group().strip());
+        return EXCEPTION.find(text).map(found -> found.group().strip());
     }
 
-    private static String source(String line) {
+    /** Returns the container or host that precedes a line, or an empty text. */
+    static String source(String line) {
+        if (!line.contains(" | ") && !line.startsWith("[pod/") && !line.contains("]: ")) {
+            return ""; // much faster than the pattern
+        }
         Matcher prefix = SOURCE.matcher(line);
         return prefix.lookingAt() ? prefix.group(prefix.group(1) != null ? 1 : prefix.group(2) != null ? 2 : 3) : "";
     }
@@ -90,10 +94,11 @@ record TimedLine(String source, Instant time, String text) {
     /** Returns the line, unless it has no valid timestamp. A timestamp without a zone is in {@code zone}. */
     static Optional<TimedLine> parse(String written, ZoneId zone) {
         // After a power loss, the next line can follow a block of zeros.
-        String line = written.substring(written.lastIndexOf('\0') + 1);
+        String line = written.indexOf(0) < 0 ? written : written.substring(written.lastIndexOf(0) + 1);
         try {
             Matcher json = JSON.matcher(line);
-            Optional<TimedLine> structured = json.matches() ? ofJson(json.group(1), zone) : Optional.empty();
+            Optional<TimedLine> structured =
+                    line.indexOf('{') >= 0 && json.matches() ? ofJson(json.group(1), zone) : Optional.empty();
             return (structured.isPresent() || line.startsWith("{") ? structured : ofText(line, zone))
                     .map(timed ->
                             new TimedLine(source(line), timed.time, StringUtils.left(timed.text, MAX_TEXT_CHARS)));
@@ -111,12 +116,14 @@ record TimedLine(String source, Instant time, String text) {
 
     private static Optional<TimedLine> ofText(String line, ZoneId zone) {
         Matcher stamp = TIMESTAMP.matcher(line);
-        if (!stamp.find()) {
+        if (!stamp.lookingAt()) {
             return Optional.empty();
         }
-        LocalDateTime local = LocalDateTime.parse(
-                stamp.group(1) + "T" + stamp.group(2) + (stamp.group(3) == null ? "" : "." + stamp.group(3)));
-        String offset = stamp.group(4) != null ? stamp.group(4) : stamp.group(5);
+        IntUnaryOperator field = group -> Integer.parseInt(line, stamp.start(group), stamp.end(group), 10);
+        int nanos = stamp.group(7) == null ? 0 : Integer.parseInt(stamp.group(7) + "00000000", 0, 9, 10);
+        LocalDateTime local = LocalDate.of(field.applyAsInt(1), field.applyAsInt(2), field.applyAsInt(3))
+                .atTime(field.applyAsInt(4), field.applyAsInt(5), field.applyAsInt(6), nanos);
+        String offset = stamp.group(8) != null ? stamp.group(8) : stamp.group(9);
         ZoneId own = offset == null ? zone : ZoneOffset.of(offset);
         return Optional.of(new TimedLine("", local.atZone(own).toInstant(), line.substring(stamp.end())));
     }

@@ -1,6 +1,7 @@
 package io.sunder.harness.cluster.evidence;
 
 import io.sunder.harness.broker.LogPatterns;
+import io.sunder.harness.io.LinePattern;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.LoggedChange;
@@ -11,7 +12,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** Finds the changes of replicas and the important lines in server logs. Not thread-safe. */
 public final class LogParser {
@@ -22,6 +24,8 @@ public final class LogParser {
 
     private static final int MAX_WARNINGS = 5_000;
     private static final int WARNING_PREFIX_CHARS = 100;
+
+    private static final Pattern DIGITS = Pattern.compile("\\d+");
 
     private final LogPatterns patterns;
     private final BiConsumer<PartitionName, LoggedChange> events;
@@ -49,16 +53,20 @@ public final class LogParser {
                 || reportAppliedState(node, head(rawLine, MAX_MATCHED_CHARS), nanos)
                 || isImportant(line)
                 || (seenWarnings.size() < MAX_WARNINGS
-                        && patterns.warning().matcher(line).find()
-                        && seenWarnings.add(
-                                node + " " + ms / 1000 + head(text.replaceAll("\\d+", ""), WARNING_PREFIX_CHARS)));
+                        && patterns.warning().isIn(line)
+                        && seenWarnings.add(node + " " + ms / 1000
+                                + head(DIGITS.matcher(text).replaceAll(""), WARNING_PREFIX_CHARS)));
         return kept ? Optional.of(SecretSettings.maskedText(text)) : Optional.empty();
     }
 
     /** Returns whether a line is one of the target's messages that are always kept. */
     public boolean isImportant(String line) {
-        return patterns.important().stream()
-                .anyMatch(pattern -> pattern.matcher(line).find());
+        for (LinePattern pattern : patterns.important()) {
+            if (pattern.isIn(line)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static String head(String text, int maxChars) {
@@ -67,84 +75,92 @@ public final class LogParser {
 
     /** Reports the election, truncation or resignation that a line describes, and returns whether there was one. */
     private boolean reportReplicaEvent(int node, String line, long nanos) {
-        Matcher role = patterns.role().matcher(line);
-        if (role.find()) {
+        Optional<MatchResult> role = patterns.role().find(line);
+        if (role.isPresent()) {
             return report(
-                    role,
+                    role.get(),
                     new LoggedChange.RoleChange(
                             node,
                             nanos,
-                            LoggedChange.Role.valueOf(role.group("role").toUpperCase(Locale.ROOT)),
-                            number(role, "epoch"),
-                            number(role, "leo"),
-                            number(role, "hw")));
+                            LoggedChange.Role.valueOf(role.get().group("role").toUpperCase(Locale.ROOT)),
+                            number(role.get(), "epoch"),
+                            number(role.get(), "leo"),
+                            number(role.get(), "hw")));
         }
-        Matcher truncation = patterns.truncation().matcher(line);
-        if (truncation.find()) {
-            OptionalLong from = truncation.group("from") == null
+        Optional<MatchResult> truncation = patterns.truncation().find(line);
+        if (truncation.isPresent()) {
+            OptionalLong from = truncation.get().group("from") == null
                     ? OptionalLong.empty()
-                    : OptionalLong.of(number(truncation, "from"));
-            return report(truncation, new LoggedChange.Truncated(node, nanos, number(truncation, "to"), from, false));
+                    : OptionalLong.of(number(truncation.get(), "from"));
+            return report(
+                    truncation.get(),
+                    new LoggedChange.Truncated(node, nanos, number(truncation.get(), "to"), from, false));
         }
-        Matcher unloaded = LogPatterns.UNLOADED_COORDINATOR.matcher(line);
-        if (unloaded.find()) {
-            return report(unloaded, new LoggedChange.Resignation(node, nanos, number(unloaded, "epoch")));
+        Optional<MatchResult> unloaded = LogPatterns.UNLOADED_COORDINATOR.find(line);
+        if (unloaded.isPresent()) {
+            return report(unloaded.get(), new LoggedChange.Resignation(node, nanos, number(unloaded.get(), "epoch")));
         }
         return false;
     }
 
     /** Reports a line in which Kafka replaces a log or deletes its segments. The offsets end a long line. */
     private boolean reportReplacement(int node, String rawLine, long nanos) {
-        if (LogPatterns.BLOCKED_PROMOTION.matcher(rawLine).find()) {
+        if (LogPatterns.BLOCKED_PROMOTION.isIn(rawLine)) {
             return true; // the promotion fails, so the log stays as it is
         }
-        Matcher promotion = LogPatterns.PROMOTION.matcher(rawLine);
-        if (promotion.find()) {
-            long to = number(promotion, "to");
-            long from = number(promotion, "from");
+        Optional<MatchResult> promotion = LogPatterns.PROMOTION.find(rawLine);
+        if (promotion.isPresent()) {
+            long to = number(promotion.get(), "to");
+            long from = number(promotion.get(), "from");
             return to >= from
-                    || report(promotion, new LoggedChange.Truncated(node, nanos, to, OptionalLong.of(from), false));
+                    || report(
+                            promotion.get(), new LoggedChange.Truncated(node, nanos, to, OptionalLong.of(from), false));
         }
-        Matcher begun = LogPatterns.BEGUN_MOVE.matcher(rawLine);
-        if (begun.find()) {
-            return report(begun, new LoggedChange.BegunMove(node, nanos));
+        Optional<MatchResult> begun = LogPatterns.BEGUN_MOVE.find(rawLine);
+        if (begun.isPresent()) {
+            return report(begun.get(), new LoggedChange.BegunMove(node, nanos));
         }
-        Matcher move = LogPatterns.COMPLETED_MOVE.matcher(rawLine);
-        if (move.find()) {
-            return report(move, new LoggedChange.CompletedMove(node, nanos, number(move, "leo")));
+        Optional<MatchResult> move = LogPatterns.COMPLETED_MOVE.find(rawLine);
+        if (move.isPresent()) {
+            return report(move.get(), new LoggedChange.CompletedMove(node, nanos, number(move.get(), "leo")));
         }
-        Matcher recovery = LogPatterns.FAILED_RECOVERY.matcher(rawLine);
-        if (recovery.find()) {
+        Optional<MatchResult> recovery = LogPatterns.FAILED_RECOVERY.find(rawLine);
+        if (recovery.isPresent()) {
             return report(
-                    recovery,
-                    new LoggedChange.Truncated(node, nanos, number(recovery, "to"), OptionalLong.empty(), true));
+                    recovery.get(),
+                    new LoggedChange.Truncated(node, nanos, number(recovery.get(), "to"), OptionalLong.empty(), true));
         }
         return false;
     }
 
     /** Reports a line in which a leader applies a state within its leader epoch. */
     private boolean reportAppliedState(int node, String rawLine, long nanos) {
-        Matcher altered = LogPatterns.ALTERED_ISR.matcher(rawLine);
-        if (altered.find()) {
+        Optional<MatchResult> altered = LogPatterns.ALTERED_ISR.find(rawLine);
+        if (altered.isPresent()) {
             return report(
-                    altered,
-                    new LoggedChange.AppliedState(node, nanos, number(altered, "epoch"), OptionalLong.empty(), true));
+                    altered.get(),
+                    new LoggedChange.AppliedState(
+                            node, nanos, number(altered.get(), "epoch"), OptionalLong.empty(), true));
         }
-        Matcher update = LogPatterns.LEADER_UPDATE.matcher(rawLine);
-        return update.find()
+        Optional<MatchResult> update = LogPatterns.LEADER_UPDATE.find(rawLine);
+        return update.isPresent()
                 && report(
-                        update,
+                        update.get(),
                         new LoggedChange.AppliedState(
-                                node, nanos, number(update, "epoch"), OptionalLong.of(number(update, "hw")), false));
+                                node,
+                                nanos,
+                                number(update.get(), "epoch"),
+                                OptionalLong.of(number(update.get(), "hw")),
+                                false));
     }
 
     /** Reports a change of the partition that a line names, and returns true. */
-    private boolean report(Matcher line, LoggedChange change) {
+    private boolean report(MatchResult line, LoggedChange change) {
         events.accept(new PartitionName(line.group("partition")), change);
         return true;
     }
 
-    private static long number(Matcher line, String group) {
+    private static long number(MatchResult line, String group) {
         return Long.parseLong(line.group(group));
     }
 }

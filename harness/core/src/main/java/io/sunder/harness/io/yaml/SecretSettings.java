@@ -1,5 +1,6 @@
 package io.sunder.harness.io.yaml;
 
+import io.sunder.harness.io.LinePattern;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,15 +55,16 @@ public final class SecretSettings {
             + SCHEME + "(\\$?\\{[^{}\\s\"]++}|[^\\s\"'&;,|<>(){}]++)");
 
     /** Credentials that have no name. The first group of each pattern is the secret. */
-    private static final List<Pattern> UNNAMED = List.of(
+    private static final List<LinePattern> UNNAMED = List.of(
             // A password may contain a slash, but a port is followed by a path.
-            Pattern.compile("://[^\\s/:@]*+:(?!\\d++/)([^\\s\"']+)@"),
-            Pattern.compile("(?<![\\w/])\\w++:([^\\s\"'@]++)@(?:tcp|unix)\\("),
-            Pattern.compile("(?i)https?://([^\\s/:@\"']++)@"),
+            new LinePattern("://[^\\s/:@]*+:(?!\\d++/)([^\\s\"']+)\\Q@\\E"),
+            new LinePattern("(?<![\\w/])\\w++:([^\\s\"'@]++)\\Q@\\E(?:tcp|unix)\\("),
+            new LinePattern("(?i)https?://([^\\s/:@\"']++)\\Q@\\E"),
             // Two short numbers are the user and the group of a container.
-            Pattern.compile("(?<!\\S)(?:-[uU] *+|--(?:proxy-)?user(?: ++|=))[\"']?+(?!\\d{1,5}:\\d{1,5}(?![^\\s\"']))"
-                    + "[^\\s:]*+:(?!//)([^\\s\"']++)"),
-            Pattern.compile("(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|\\z))"));
+            new LinePattern(
+                    "(?<!\\S)(?:(?:\\Q-u\\E|\\Q-U\\E) *+|\\Q--\\E(?:proxy-)?user(?: ++|=))[\"']?+(?!\\d{1,5}:\\d{1,5}(?![^\\s\"']))"
+                            + "[^\\s:]*+:(?!//)([^\\s\"']++)"),
+            new LinePattern("(?s)(\\Q-----BEGIN \\E[A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|\\z))"));
 
     private SecretSettings() {}
 
@@ -152,12 +154,12 @@ public final class SecretSettings {
      */
     public static String maskedText(String text) {
         String masked = text;
-        for (Pattern pattern : UNNAMED) {
-            masked = pattern.matcher(masked)
-                    .replaceAll(found ->
-                            Matcher.quoteReplacement(found.group().substring(0, found.start(1) - found.start())
-                                    + maskedPart(found.group(1))
-                                    + found.group().substring(found.end(1) - found.start())));
+        for (LinePattern pattern : UNNAMED) {
+            masked = pattern.replaceAll(
+                    masked,
+                    found -> Matcher.quoteReplacement(found.group().substring(0, found.start(1) - found.start())
+                            + maskedPart(found.group(1))
+                            + found.group().substring(found.end(1) - found.start())));
         }
         return maskedAssignments(masked);
     }
