@@ -1,6 +1,7 @@
 package io.sunder.histories.history.event;
 
 import io.sunder.histories.history.ContractJson;
+import io.sunder.histories.history.FieldNames;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.StrictJson;
@@ -15,9 +16,11 @@ import io.sunder.histories.history.event.ObserverEvent.Source;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -41,6 +44,8 @@ public final class EventJson {
     private static final List<String> LEADING_FIELDS = List.of("id", "targets", "node", "incarnation");
 
     private static final String VALUE = "value";
+
+    private static final Map<Class<?>, FieldNames> FIELDS = new ConcurrentHashMap<>();
 
     private EventJson() {}
 
@@ -85,10 +90,22 @@ public final class EventJson {
         return json.setAll(fields);
     }
 
+    /** Returns a record that users also write by hand, unless the JSON from which it was read has a misspelt field. */
+    private static <T> T spelt(T read, JsonNode value) {
+        FIELDS.computeIfAbsent(read.getClass(), EventJson::fieldsOf).rejectMisspelt(value.propertyNames());
+        return read;
+    }
+
+    private static FieldNames fieldsOf(Class<?> type) {
+        return new FieldNames(Stream.of(type.getRecordComponents())
+                .map(field -> field.getName().replaceAll("(?=\\p{Lu})", "-").toLowerCase(Locale.ROOT))
+                .toList());
+    }
+
     /** Reads an observer event, which occurred at {@code timeNanos}. */
     public static ObserverEvent observer(String f, JsonNode value, long timeNanos) {
         return switch (f) {
-            case NodeEvent.F -> StrictJson.read(value, VALUE, NodeEvent.class);
+            case NodeEvent.F -> spelt(StrictJson.read(value, VALUE, NodeEvent.class), value);
             case ClientError.F -> StrictJson.read(value, VALUE, ClientError.class);
             case RecoveryReport.F -> StrictJson.read(value, VALUE, RecoveryReport.class);
             case QuorumEvent.F -> StrictJson.read(value, VALUE, QuorumEvent.class);
@@ -126,7 +143,7 @@ public final class EventJson {
         if (!StrictJson.field(row, "exists", Boolean.class).orElse(true)) {
             return Optional.of(new PartitionReport.Gone());
         } else if (row.has("leader") || !row.has("replica")) {
-            return Optional.of(StrictJson.read(row, name, PartitionReport.Leadership.class));
+            return Optional.of(spelt(StrictJson.read(row, name, PartitionReport.Leadership.class), row));
         }
         Optional<Class<? extends LoggedChange>> logged = loggedChange(row);
         if (logged.isEmpty() && (row.has("leo") || !row.has("at"))) {
@@ -191,7 +208,7 @@ public final class EventJson {
                 value.has("id") && value.has("phase") && (FAULT_PHASES.contains(phase) || value.has("targets"));
         return Optional.of(
                 isFault
-                        ? StrictJson.read(completed(f, fields), VALUE, FaultEvent.class)
+                        ? spelt(StrictJson.read(completed(f, fields), VALUE, FaultEvent.class), value)
                         : new NemesisEvent.Unpaired(f));
     }
 

@@ -2,6 +2,7 @@ package io.sunder.histories.history.event;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.sunder.histories.history.FieldNames;
 import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.history.StrictJson;
 import io.sunder.histories.history.TopicIncarnations;
@@ -122,6 +123,10 @@ public final class FaultEffects {
 
     private static final String RECORD_DELETION = "record-deletion";
 
+    private static final FieldNames NAMES =
+            new FieldNames(Stream.concat(Stream.of(Effect.values()).map(Effect::json), Stream.of(RECORD_DELETION))
+                    .toList());
+
     private final Map<Effect, List<String>> affected;
     private final Map<String, Long> deletedBefore;
 
@@ -147,6 +152,7 @@ public final class FaultEffects {
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     static FaultEffects ofJson(ObjectNode recorded) {
+        NAMES.rejectMisspelt(recorded.propertyNames());
         Map<String, Long> offsets = StrictJson.list(recorded, RECORD_DELETION, Deletion.class).stream()
                 .collect(Collectors.toMap(Deletion::partition, Deletion::before, Math::max));
         return Stream.of(Effect.values())
@@ -259,6 +265,21 @@ public final class FaultEffects {
     public boolean affects(String partition, Set<Integer> nodes, Set<Integer> replicas) {
         return Stream.of(Effect.values()).anyMatch(effect -> on(partition, effect))
                 || nodes.stream().anyMatch(node -> disturbs(node, replicas));
+    }
+
+    /**
+     * Returns whether the fault could make a broker lose a record of a partition. It could, unless all its effects are
+     * on other partitions or on the links of clients.
+     */
+    public boolean threatens(String partition) {
+        return equals(NONE)
+                || deletedBefore.containsKey(partition)
+                || affected.entrySet().stream().anyMatch(one -> switch (one.getKey()) {
+                    case PARTITION, INJECTED_ERROR ->
+                        !one.getValue().stream().allMatch(link -> link.contains("client"));
+                    case REASSIGNMENT, TOPIC_DELETION, ELECTION, UNCLEAN_ELECTION -> on(partition, one.getKey());
+                    default -> true;
+                });
     }
 
     /** Returns whether a partition effect applies to anything other than links between two nodes. */

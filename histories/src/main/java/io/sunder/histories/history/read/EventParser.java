@@ -2,6 +2,7 @@ package io.sunder.histories.history.read;
 
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.FieldNames;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OperationKind;
@@ -41,6 +42,35 @@ public final class EventParser {
             "truncated",
             "rebalance-log");
 
+    private static final FieldNames FIELDS = new FieldNames(List.of(
+            "index",
+            "time",
+            "process",
+            "type",
+            "value",
+            "error",
+            "auto-commit",
+            "seek-to-beginning?",
+            "commit-invoked",
+            "acks",
+            "idempotence",
+            "producer",
+            "late",
+            "group",
+            "client-id",
+            "record-keys",
+            "tombstones",
+            "consumed",
+            "leader-epochs",
+            "positions",
+            "truncated",
+            "rebalance-log"));
+
+    /** The fields that are maps. A number or a text under a similar name, such as {@code consumer}, is the user's. */
+    private static final Set<String> MAPS = Set.of("consumed", "leader-epochs", "positions", "truncated");
+
+    private static final FieldNames REBALANCE_FIELDS = new FieldNames(List.of("group", "assigned", "revoked", "lost"));
+
     private static final Set<OperationKind> RETURN_OFFSETS =
             Set.of(OperationKind.END_OFFSETS, OperationKind.COMMIT, OperationKind.COMMITTED_OFFSETS);
 
@@ -50,7 +80,9 @@ public final class EventParser {
     private final PartitionIds partitions;
     private final PlainRows plainJson;
     private final PlainRows plainEdn;
+    private final List<String> names = new ArrayList<>();
     private Event event = new Event();
+    private boolean hasSimilarName;
     private boolean hasProcess;
     private boolean hasType;
     private boolean hasF;
@@ -137,10 +169,16 @@ public final class EventParser {
         hasValue = false;
         listsPartitions = false;
         wrongType = null;
+        hasSimilarName = false;
+        names.clear();
         JsonNode deferredValue = null;
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
+            names.add(name);
             deferredValue = namedField(name, parser, deferredValue);
+        }
+        if (hasSimilarName) {
+            FIELDS.rejectMisspelt(names);
         }
         requireComplete();
         if (event.error != null && event.truncated.isEmpty()) {
@@ -228,9 +266,19 @@ public final class EventParser {
                 }
                 value(parser);
             }
-            default -> parser.skipChildren();
+            default -> unknownField(name, parser);
         }
         return deferredValue;
+    }
+
+    private void unknownField(String name, JsonParser parser) {
+        boolean isMap = parser.currentToken() == JsonToken.START_OBJECT;
+        if (FIELDS.meantBy(name).filter(meant -> isMap || !MAPS.contains(meant)).isPresent()) {
+            hasSimilarName = true;
+        } else {
+            names.remove(names.size() - 1);
+        }
+        parser.skipChildren();
     }
 
     /**
@@ -410,7 +458,10 @@ public final class EventParser {
                         event.addPartition(microOps.partition(parser), Event.REVOKED);
                     }
                 }
-                default -> parser.skipChildren();
+                default -> {
+                    REBALANCE_FIELDS.rejectMisspelt(List.of(name));
+                    parser.skipChildren();
+                }
             }
         }
     }

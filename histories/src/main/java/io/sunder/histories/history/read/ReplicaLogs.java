@@ -1,5 +1,6 @@
 package io.sunder.histories.history.read;
 
+import io.sunder.histories.history.FieldNames;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.event.LogBatch;
 import io.sunder.histories.history.event.TransactionEntry;
@@ -194,6 +195,9 @@ public final class ReplicaLogs {
      * and {@code batches} the {@link LogBatch}es, each as a list of its components.
      */
     static final class ReplicaReads {
+        private static final FieldNames LOG_FIELDS = new FieldNames(List.of(
+                "start", "log-start", "hw", "end", "records", "epochs", "transactions", "segment-gaps", "batches"));
+
         private final PartitionIds partitions;
         private final MicroOps microOps;
 
@@ -253,7 +257,10 @@ public final class ReplicaLogs {
                     case "transactions" -> event.logs.setTransactions(transactions(parser));
                     case "segment-gaps" -> event.logs.pendingGaps = segmentGaps(parser);
                     case "batches" -> event.logs.setBatches(batches(parser));
-                    default -> parser.skipChildren();
+                    default -> {
+                        LOG_FIELDS.rejectMisspelt(List.of(name));
+                        parser.skipChildren();
+                    }
                 }
             }
             if (start < 0 || highWatermark < 0) {
