@@ -254,8 +254,13 @@ class GroupCheckersTest extends HistoryCases {
                                 + end),
                 historyCase(
                         "a history that does not declare a share group",
-                        "valid int-poll-skip/note*2",
+                        "unknown int-poll-skip/undecided*2",
                         SENT + members + "2: read a 0=10 2=12\n3: read a 1=11 3=13\n" + ALL),
+                historyCase(
+                        "a group that is declared to subscribe is not a share group",
+                        "invalid int-poll-skip/violation*2",
+                        "header assignment=subscribe sends=true\n" + SENT + members
+                                + "2: read a 0=10 2=12\n3: read a 1=11 3=13\n" + ALL),
                 historyCase(
                         "a group that commits offsets is not a share group",
                         "invalid int-poll-skip/violation*2",

@@ -9,10 +9,10 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.position.PositionSteps.SkippedRetry;
 import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Judgement;
-import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Positions.Rewind;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.ClientTrait;
+import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -66,12 +66,14 @@ public final class PollOrder {
     }
 
     /**
-     * Returns why a skip within a poll is only a note: the reader's group received the record, and may be a share group
-     * that the history does not declare. Clients that log their rebalances have no share group.
+     * Returns why a skip within a poll is undecided: the reader's group received the record, and the history does not
+     * declare whether it is a share group. Clients that log their rebalances have no share group.
      */
     static Optional<String> shared(PartitionCheck partition, int gap, int row) {
         Gaps gaps = partition.index().gaps();
-        if (gaps.kind(gap) != Gaps.Kind.WITHIN_POLL || partition.contract().has(ClientTrait.LOGS_REBALANCES)) {
+        if (gaps.kind(gap) != Gaps.Kind.WITHIN_POLL
+                || partition.contract().assignment() == Assignment.SUBSCRIBE
+                || partition.contract().has(ClientTrait.LOGS_REBALANCES)) {
             return Optional.empty();
         }
         return partition.index().groups().stream()
@@ -79,8 +81,9 @@ public final class PollOrder {
                         && progress.group().hadMember(gaps.process(gap))
                         && progress.received().has(partition.records().offset(row)))
                 .findFirst()
-                .map(progress -> "another member of " + progress.group().describe()
-                        + " received it, and the history does not rule out a share group");
+                .map(
+                        progress -> "another member of " + progress.group().describe()
+                                + " received it, and the history does not rule out a share group; state the assignment in its contract");
     }
 
     private AnomalyKind skip(int gap) {
@@ -121,8 +124,8 @@ public final class PollOrder {
 
     private void skipped(int gap, PartitionCheck.RuledRecord record) {
         int row = record.row();
-        Optional<String> shared = shared(partition, gap, row);
-        Judgement judgement = shared.isPresent() ? new Note(shared) : record.ruling();
+        Ruling judgement = record.ruling()
+                .or(() -> shared(partition, gap, row).map(Ruling::undecided).orElse(Ruling.FORBIDDEN));
         report.add(skipped(skip(gap), judgement, gap, row, record.count(), records.firstRead(row)));
     }
 
