@@ -231,6 +231,16 @@ public record Verdict(
         return partial ? extent.asPartOfLoss(lost) : extent.headline(found.kind());
     }
 
+    /**
+     * Returns all losses, if {@link #findings()} lists another anomaly in place of some of them. Otherwise returns none.
+     */
+    List<Findings> incompletelyListedLosses() {
+        List<Findings> losses =
+                breaches.stream().filter(found -> found.kind().isLoss()).toList();
+        boolean listed = losses.stream().allMatch(loss -> count(loss.kind(), loss.anomalyClass()) >= loss.count());
+        return listed ? List.of() : losses;
+    }
+
     /** Returns the messages of {@link #unknown()}, in the same order. */
     public List<String> unknownMessages() {
         return unknown.stream().map(UnknownReason::message).toList();

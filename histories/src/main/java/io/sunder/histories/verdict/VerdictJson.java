@@ -73,7 +73,11 @@ public final class VerdictJson {
                                 topic,
                                 ContractOverrides.between(verdict.contract(), contract)
                                         .toJson()));
-        anomalies(node.putObject("anomalies"), verdict);
+        anomalies(node.putObject("anomalies"), verdict.findings(), verdict);
+        List<Findings> losses = verdict.incompletelyListedLosses();
+        if (!losses.isEmpty()) {
+            anomalies(node.putObject("losses"), losses, verdict);
+        }
         ClientSuspicion.of(verdict)
                 .ifPresent(suspicion -> strings(
                         node.putArray("client-may-be-at-fault"),
@@ -165,8 +169,8 @@ public final class VerdictJson {
         counts.forEach((name, count) -> node.put(name, count.longValue()));
     }
 
-    private static void anomalies(ObjectNode node, Verdict verdict) {
-        for (Findings findings : verdict.findings()) {
+    private static void anomalies(ObjectNode node, List<Findings> all, Verdict verdict) {
+        for (Findings findings : all) {
             String kind = findings.kind().json();
             String anomalyClass = findings.anomalyClass().json();
             if (node.get(kind) instanceof ObjectNode moreSevere) {

@@ -161,16 +161,23 @@ public final class VerdictText {
                 findings.stream().anyMatch(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
                         ? "Anomalies"
                         : "Anomalies that are not violations");
-        for (Findings found : findings) {
-            appendEscaped("  " + pad(found.kind().json(), KIND_WIDTH) + right(grouped(found.count())) + "  "
-                    + paint(colour(found.anomalyClass()), found.anomalyClass().json()) + "  "
-                    + found.kind().description());
-            extents(verdict, found);
-            found.examples().stream().limit(examples).forEach(example -> example(example, found.anomalyClass()));
-            if (found.omitted(examples) > 0) {
-                line("      ... and " + grouped(found.omitted(examples)) + " more; 'sunder check --limit 0' shows all");
-                distribution(found);
-            }
+        List<Findings> losses = verdict.incompletelyListedLosses();
+        losses.forEach(found -> findings(verdict, found));
+        findings.stream()
+                .filter(found -> losses.stream()
+                        .noneMatch(loss -> loss.kind() == found.kind() && loss.anomalyClass() == found.anomalyClass()))
+                .forEach(found -> findings(verdict, found));
+    }
+
+    private void findings(Verdict verdict, Findings found) {
+        appendEscaped("  " + pad(found.kind().json(), KIND_WIDTH) + right(grouped(found.count())) + "  "
+                + paint(colour(found.anomalyClass()), found.anomalyClass().json()) + "  "
+                + found.kind().description());
+        extents(verdict, found);
+        found.examples().stream().limit(examples).forEach(example -> example(example, found.anomalyClass()));
+        if (found.omitted(examples) > 0) {
+            line("      ... and " + grouped(found.omitted(examples)) + " more; 'sunder check --limit 0' shows all");
+            distribution(found);
         }
     }
 
