@@ -107,11 +107,21 @@ final class Checkers {
         }
     }
 
+    private static final Entry<PartitionCheck> MISSING_RECORDS =
+            entry("missing records", MissingRecords::check, DURABILITY, ATOMICITY, CONSISTENT_READS, NO_DUPLICATES);
+    private static final Entry<PartitionCheck> POLL_ORDER =
+            entry("poll order", PollOrder::check, MONOTONIC_READS, CONSISTENT_READS);
+    private static final Entry<PartitionCheck> SUMMARY =
+            entry("final reads and outages", Checkers::summarize, DURABILITY, AVAILABILITY);
+
+    /** The checkers that remain if the reads have no value in common with the sends. */
+    private static final List<Entry<PartitionCheck>> WITHOUT_VALUES = List.of(MISSING_RECORDS, POLL_ORDER, SUMMARY);
+
     private static final List<Entry<PartitionCheck>> OF_PARTITIONS = List.of(
             // All other checkers depend on the results of this one.
-            entry("missing records", MissingRecords::check, DURABILITY, ATOMICITY, CONSISTENT_READS, NO_DUPLICATES),
+            MISSING_RECORDS,
             entry("dirty reads", DirtyReads::check, CONSISTENT_READS, ATOMICITY),
-            entry("poll order", PollOrder::check, MONOTONIC_READS, CONSISTENT_READS),
+            POLL_ORDER,
             entry("groups", GroupOrder::check, MONOTONIC_READS, CONSISTENT_READS, PROCESSING),
             entry("revoked partitions", RevokedReads::check, PROCESSING),
             entry("progress", NoProgress::check, AVAILABILITY),
@@ -128,7 +138,7 @@ final class Checkers {
             entry("leader epochs", ReplicaRegressions::epochs, REPLICATION),
             entry("leader epochs of polls", EpochOrder::check, REPLICATION),
             entry("dumped logs", LogStructure::check, Guarantee.values()),
-            entry("final reads and outages", Checkers::summarize, DURABILITY, AVAILABILITY));
+            SUMMARY);
 
     private static final List<Entry<Scope>> OF_TRANSACTIONS = List.of(
             entry("torn transactions", TornTransactions::check, ATOMICITY),
@@ -180,7 +190,9 @@ final class Checkers {
                 IntStream.range(0, history.partitionCount()).filter(selected),
                 number -> Output.of(history.partition(number).name(), check(new PartitionCheck(scope, number)))));
         outputs.sort(Comparator.comparing(Output::name));
-        if (transactions && history.transactions().any()) {
+        if (transactions
+                && history.transactions().any()
+                && history.valueMismatch().isEmpty()) {
             outputs.add(Output.of(TRANSACTIONS, check(scope)));
         }
         SortedMap<String, CheckResult> results = new TreeMap<>();
@@ -223,7 +235,7 @@ final class Checkers {
 
     private Report check(PartitionCheck partition) {
         Report report = new Report(history, maxExamples, filter);
-        for (Entry<PartitionCheck> entry : OF_PARTITIONS) {
+        for (Entry<PartitionCheck> entry : history.valueMismatch().isPresent() ? WITHOUT_VALUES : OF_PARTITIONS) {
             entry.run(partition, " on " + partition.name(), report);
             partition.endCheck();
         }

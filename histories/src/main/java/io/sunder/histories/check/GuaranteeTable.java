@@ -28,12 +28,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Derives the status of each guarantee from the result of all checkers. The verdict agrees with the table: it is
- * invalid if a guarantee is violated, and not valid if one is undecided, or was written in the requirements and not
- * checked.
+ * invalid if a guarantee is violated. It is not valid if one is undecided, if one was written in the requirements and
+ * not checked, or if none was checked.
  */
 final class GuaranteeTable {
     private static final Gap NO_FETCHES = new Gap("the invariants", "the trace has no fetches of followers");
@@ -51,7 +52,7 @@ final class GuaranteeTable {
                 .filter(found -> found.role() != Role.NORMAL)
                 .toList());
         this.unknown = new ArrayList<>();
-        for (UnknownReason reason : result.unknown()) {
+        for (UnknownReason reason : merged(result.unknown())) {
             if (reason.kind() == Kind.EVIDENCE_MISSING && requirements.allowsMissingEvidence()) {
                 waived.add(reason.message());
             } else {
@@ -66,6 +67,31 @@ final class GuaranteeTable {
         if (durability.status() == Status.UNDECIDED && !accountsForUndecidedRecords()) {
             unknown.add(new UnknownReason(Kind.UNREAD_RECORDS, durability.summary()));
         }
+        if (outcome() == Outcome.VALID
+                && Stream.of(Guarantee.values())
+                        .allMatch(guarantee -> of(guarantee).status() == Status.NOT_CHECKED)) {
+            unknown.add(new UnknownReason(
+                    Kind.NOTHING_COMPARED,
+                    "vacuous: no guarantee has held; compare the reads with the sends, or with other reads"));
+        }
+    }
+
+    /** Joins the reasons that differ only in their partitions. Values that do not match explain all others. */
+    private static List<UnknownReason> merged(List<UnknownReason> reasons) {
+        return reasons.stream()
+                .collect(Collectors.groupingBy(
+                        reason -> new UnknownReason(reason.kind(), reason.message(), reason.guarantees()),
+                        LinkedHashMap::new,
+                        Collectors.flatMapping(reason -> reason.unreadPartitions().stream(), Collectors.toList())))
+                .entrySet()
+                .stream()
+                .map(same -> new UnknownReason(
+                        same.getKey().kind(),
+                        same.getKey().message(),
+                        same.getKey().guarantees(),
+                        same.getValue()))
+                .sorted(Comparator.comparing(reason -> reason.kind() != Kind.NO_COMMON_VALUE))
+                .toList();
     }
 
     private static UnknownReason namingWaiver(UnknownReason reason) {

@@ -206,7 +206,7 @@ public final class HistoryCheck {
         }
         Map<String, Integer> unpaired = history.faults().unpaired();
         if (!unpaired.isEmpty()) {
-            warnings.add(Advice.IGNORED_EXCUSE.of("nemesis events without an id and a phase were ignored: "
+            warnings.add(Advice.IGNORED_EXCUSE.of("nemesis events without an id and a phase excuse nothing: "
                     + unpaired.entrySet().stream()
                             .limit(MAX_LISTED)
                             .map(entry -> entry.getValue() + " " + entry.getKey())

@@ -4,19 +4,30 @@ import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.position.TrackedConsumer;
+import io.sunder.histories.check.timeline.EventIndex;
 import java.util.Optional;
 
 /** Describes the reads of a partition that ended too early to show whether records were lost. */
 final class IncompleteReads {
     private IncompleteReads() {}
 
-    /** Describes a final read that omitted the partition or did not reach its end offset. */
+    /** Describes a final read that is declared or required, and that omitted the partition or did not reach its end. */
     static Optional<String> incompleteRead(HistoryIndex history, int partition) {
         String name = history.partition(partition).name();
         if (history.cluster().partition(name).deletedEvent().isPresent()) {
             return Optional.empty(); // a deleted topic cannot be read, and is reported as a loss
         }
         Optional<PartitionFinalRead> finalRead = history.finalRead(partition);
+        long startEvent = finalRead
+                .filter(PartitionFinalRead::complete)
+                .map(PartitionFinalRead::seekEvent)
+                .orElse(EventIndex.NONE);
+        Optional<String> defect = history.finalReads().declared().defect(partition, startEvent);
+        if (defect.isPresent()
+                || !history.requiresFinalRead()
+                || !history.finalReads().attempted()) {
+            return defect.map(why -> "final read incomplete: " + name + " " + why);
+        }
         if (finalRead.isEmpty()
                 && !history.wasDeletedOnRequest(partition)
                 && history.partition(partition).records().size() > 0) {
@@ -33,8 +44,8 @@ final class IncompleteReads {
      * the record may be either lost or temporarily invisible. The deletion of the topic ends a reread too. A complete
      * final read has decided about all records, so only those that it returned can be missed afterwards.
      *
-     * <p>An ordinary consumer may stop before its first record, or when the final read is over. In these cases, only a
-     * reader that requested the end offset counts, and only if the log keeps its records.
+     * <p>An ordinary consumer may stop when the final read is over. Then only a reader that requested the end offset
+     * counts. That reader, and one that received nothing, count only if the log keeps its records.
      */
     static Optional<String> shortReread(HistoryIndex history, int partition) {
         String name = history.partition(partition).name();
@@ -50,9 +61,9 @@ final class IncompleteReads {
                 continue;
             }
             long highestOffset = reader.highestOffsets().applyAsLong(partition);
-            boolean readsToEnd =
-                    reader.hasPosition(partition) && history.finalReads().knowsEndOffset(reader.process(), partition);
-            boolean tried = (highestOffset >= 0 && complete.isEmpty()) || (readsToEnd && keepsRecords && !reported);
+            boolean expectsAll = reader.hasPosition(partition)
+                    && (complete.isEmpty() || history.finalReads().knowsEndOffset(reader.process(), partition));
+            boolean tried = (highestOffset >= 0 && complete.isEmpty()) || (expectsAll && keepsRecords && !reported);
             int missed = Records.NONE;
             for (int row = 0; row < records.size() && tried && missed == Records.NONE; row++) {
                 boolean before = records.wasRead(row)

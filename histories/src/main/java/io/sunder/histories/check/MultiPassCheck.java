@@ -4,6 +4,7 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.index.ValueOverlap;
 import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Requirements;
@@ -72,8 +73,11 @@ public final class MultiPassCheck {
 
     /**
      * The results of a pass by partition, and the values that were read from its partitions without being sent to them.
+     *
+     * @param witness see {@link ValueOverlap#witness}
      */
-    public record PassResult(SortedMap<String, CheckResult> checked, Set<String> unsentValues) {}
+    public record PassResult(
+            SortedMap<String, CheckResult> checked, Set<String> unsentValues, Optional<String> witness) {}
 
     private final List<PackedPiece> pieces;
     private final PackedBytes bytes;
@@ -223,9 +227,11 @@ public final class MultiPassCheck {
     public Verdict verdict(
             String name, TraceFile trace, List<Pass> plan, Function<List<Pass>, List<PassResult>> engine) {
         List<PassResult> results = engine.apply(plan);
-        Set<String> unsentValues =
-                results.stream().flatMap(pass -> pass.unsentValues.stream()).collect(Collectors.toSet());
+        Set<String> unsentValues = results.stream()
+                .flatMap(pass -> pass.unsentValues.stream())
+                .collect(Collectors.toCollection(HashSet::new));
         if (!unsentValues.isEmpty() && plan.size() > 1) {
+            results.forEach(pass -> pass.witness.ifPresent(unsentValues::add));
             results = engine.apply(plan.stream()
                     .map(pass -> new Pass(pass.first, pass.partitions, pass.bytes, unsentValues))
                     .toList());
@@ -264,7 +270,8 @@ public final class MultiPassCheck {
         boolean anySent = loads.values().stream().anyMatch(load -> load.sent() > 0);
         return new PassResult(
                 new Checkers(history, trace, maxExamples, Optional.empty()).checkPartitions(inPass, pass.first),
-                anySent && pass.unsentValues.isEmpty() ? unsentValues(history) : Set.of());
+                anySent && pass.unsentValues.isEmpty() ? unsentValues(history) : Set.of(),
+                new ValueOverlap(history).witness());
     }
 
     private HistoryIndex index(Predicate<String> chosen, Set<String> unsentValues) {

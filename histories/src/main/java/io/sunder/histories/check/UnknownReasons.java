@@ -28,7 +28,7 @@ import java.util.OptionalLong;
  * Collects the reasons why a history cannot be valid even without a violation; see {@link UnknownReason.Kind}.
  *
  * <p>A history with a header, as written by a Sunder run, requires a final read unless the header disables it. A bare
- * or imported history does not: it is valid if every acknowledged record was read, and unknown otherwise.
+ * or imported history does not: it is valid if every acknowledged record was read after the last fault.
  */
 final class UnknownReasons {
     private static final int MAX_LISTED = 5;
@@ -58,9 +58,7 @@ final class UnknownReasons {
         unknown.traffic(!new TestedDumps(checked).isEmpty());
         unknown.faults();
         unknown.notes(NoteKind.RECOVERY, notes);
-        if (history.requiresFinalRead()) {
-            unknown.finalRead(checked);
-        }
+        unknown.finalRead(checked);
         checked.partitions()
                 .forEach(partition -> partition
                         .shortReread()
@@ -241,12 +239,11 @@ final class UnknownReasons {
     }
 
     private void finalRead(CheckResult checked) {
-        if (!history.finalReads().attempted()) {
+        if (history.requiresFinalRead() && !history.finalReads().attempted()) {
             add(
                     Kind.NO_FINAL_READ,
                     "there is no final read: no consumer requested end offsets after the last fault was healed and"
                             + " then read from the beginning");
-            return;
         }
         checked.partitions()
                 .forEach(partition -> partition

@@ -72,9 +72,9 @@ final class PollTrace implements PositionSteps {
             long offset = event.recordOffset(i);
             long value = event.recordValue(i);
             if (subject.values().contains(value)) {
-                if (finalRead.isPresent()
-                        && finalRead.get().process() == event.process()
-                        && finalRead.get().requestEvent() < event.index()) {
+                if (finalRead
+                        .filter(read -> read.includesPoll(event.process(), event.index()))
+                        .isPresent()) {
                     finalReadValues.add(value);
                 }
                 read(reads, event, offset, value);

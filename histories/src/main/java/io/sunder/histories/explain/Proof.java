@@ -147,9 +147,8 @@ final class Proof {
     private boolean endsFinalRead(Event event, int partition, long offset) {
         return partitions.contains(partition)
                 && finalRead
-                        .filter(read -> read.process() == event.process()
-                                && event.index() > read.requestEvent()
-                                && offset == read.reached() - 1)
+                        .filter(read ->
+                                read.includesPoll(event.process(), event.index()) && offset == read.reached() - 1)
                         .isPresent();
     }
 

@@ -68,13 +68,12 @@ final class RecordTimeline {
     private void finalRead(Trace trace, PartitionFinalRead read) {
         String reach = "it reaches " + read.reached()
                 + (read.complete() ? ", so it is complete, and returns " : " only, so it is incomplete, and returns ");
+        String text = read.isDeclared()
+                ? "the final read, which is declared complete, ends, and has returned "
+                : "the final read, by " + historyIndex.clients().consumer(read.process())
+                        + ", starts, and the log end offset is " + read.targetOffset() + "; " + reach;
         all.add(new TimelineEntry(
-                read.responseEvent(),
-                trace.finalReadTime(),
-                Kind.FINAL_READ,
-                "the final read, by " + historyIndex.clients().consumer(read.process())
-                        + ", starts, and the log end offset is " + read.targetOffset() + "; " + reach
-                        + trace.finalReadValues()));
+                read.responseEvent(), trace.finalReadTime(), Kind.FINAL_READ, text + trace.finalReadValues()));
     }
 
     /** Adds the life cycle of the instances and the record's results, if the record is the input of an application. */

@@ -126,7 +126,9 @@ final class Trace implements HistoryVisitor {
                     Kind.COMPLETED,
                     describeOutcome(event, txn, operation.mark(note)));
         }
-        if (event.kind() == OperationKind.END_OFFSETS && event.type() == EventType.OK) {
+        if (finalRead.isPresent() && finalRead.get().responseEvent() == event.index()) {
+            finalReadTime = event.time(); // the final read has an entry of its own
+        } else if (event.kind() == OperationKind.END_OFFSETS && event.type() == EventType.OK) {
             completedEndOffsets(event);
         }
         positions.completed(event, operation);
@@ -155,10 +157,6 @@ final class Trace implements HistoryVisitor {
     }
 
     private void completedEndOffsets(Event event) {
-        if (finalRead.isPresent() && finalRead.get().responseEvent() == event.index()) {
-            finalReadTime = event.time();
-            return; // reported as the start of the final read
-        }
         for (int i = 0; i < event.partitionCount(); i++) {
             long end = event.endOffset(i);
             if (event.partition(i) != subject.partition() || end == Event.UNKNOWN_OFFSET || highestOffset < 0) {

@@ -81,6 +81,8 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         APPLICATION_NOT_CAUGHT_UP(Category.CLUSTER, PROCESSING),
         /** The actual or the expected results of the application could not be obtained. */
         RESULTS_UNAVAILABLE(Category.HARNESS, NO_DUPLICATES, PROCESSING),
+        /** Nothing is wrong with the history, but no guarantee has held in it, because nothing could be compared. */
+        NOTHING_COMPARED(Category.VACUOUS),
         /** The run was stopped before the end of its schedule. */
         STOPPED_EARLY(Category.VACUOUS),
         /** The cluster did not become ready, so no workload ran. */
@@ -112,8 +114,13 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         EVIDENCE_MISSING(Category.MISSING_EVIDENCE),
         /** The tool that wrote an imported log reported a problem itself. */
         VERIFIER_ALARM(Category.CLUSTER, Guarantee.values()),
+        /** Records were sent and read, but no value is on both sides. They are probably written in different forms. */
+        NO_COMMON_VALUE(
+                Category.MISSING_EVIDENCE, DURABILITY, NO_DUPLICATES, Guarantee.ORDER, Guarantee.CONSISTENT_READS),
         /** Acknowledged records were never consumed, and no consumer read past them. */
         UNREAD_RECORDS(Category.MISSING_EVIDENCE, DURABILITY),
+        /** Acknowledged records were read, but not after the last fault that could have lost them. */
+        NOT_READ_AFTER_FAULT(Category.MISSING_EVIDENCE, DURABILITY),
         /** An anomaly is legal only if something happened, such as an election, that the history does not record. */
         UNDECIDED_ANOMALY(Category.MISSING_EVIDENCE),
         /** The writes of the user's own clients could not be checked, met no fault, or never came. */

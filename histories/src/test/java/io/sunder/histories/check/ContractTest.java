@@ -83,6 +83,8 @@ class ContractTest extends LossCases {
                         """ + REQUEST_UNCLEAN_ELECTION + """
                         observer: a 1 epoch=5 isr=1
                         1: ok 3
+                        3: assign a
+                        3: read a 3=10
                         """),
                 historyCase("acks=1, the leader changed before the send", LOST, """
                         header acks=1

@@ -79,6 +79,7 @@ class ExtentsTest {
         role(2, 2, "leader", 1, 0);
         acknowledge(3, 2000, 2002);
         role(4, 3, "leader", 2, 2000);
+        event(25, "'process':2,'type':'invoke','f':'send','value':[['send','k-0',9000]]");
         read(25, "[9000,9000]");
         assertEquals(
                 List.of(
@@ -218,6 +219,9 @@ class ExtentsTest {
     }
 
     private void read(int second, String records) {
+        if (records.equals("[9,900]")) {
+            event(second, "'process':2,'type':'invoke','f':'send','value':[['send','k-0',900]]");
+        }
         event(second, "'process':1,'type':'invoke','f':'poll','value':[['poll']]");
         event(second, "'process':1,'type':'ok','f':'poll','value':[['poll',{'k-0':[" + records + "]}]]");
     }

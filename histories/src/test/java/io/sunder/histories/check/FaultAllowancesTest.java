@@ -200,7 +200,10 @@ class FaultAllowancesTest extends HistoryCases {
     Stream<DynamicTest> historyWithoutSends() {
         String read = "header sends=false\n2: assign a\n2: read a 5=1 6=2 %s\n%s";
         return Stream.of(
-                historyCase("the history has no sends: no phantoms", "valid", read.formatted("7=3", "")),
+                historyCase(
+                        "the history has no sends: no phantoms",
+                        "valid",
+                        read.formatted("7=3", "4: assign a\n4: read a 7=3")),
                 historyCase("a gap is undecided", "unknown int-poll-skip/undecided*1", read.formatted("9=3", "")),
                 historyCase(
                         "a gap in which another reader found a record is a skip",

@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +62,13 @@ class FaultImpactTest {
     }
 
     private Verdict check(String header) throws IOException, InterruptedException {
-        Path file = HistoryText.write(directory, "header " + header + "\n" + text);
+        String reread = Pattern.compile("8: read a (.*)")
+                .matcher(text)
+                .results()
+                .map(read -> read.group(1))
+                .collect(Collectors.joining(" "));
+        Path file = HistoryText.write(
+                directory, "header " + header + "\n" + text + (reread.isEmpty() ? "" : "9: read a " + reread));
         Verdict verdict = HistoryCheck.check(file);
         assertThat(MultiPassCheck.check(HistorySource.of(file), Findings.DEFAULT_EXAMPLES, directory, 1, message -> {})
                         .toJson())

@@ -128,7 +128,7 @@ class GuaranteesTest {
                 .asString()
                 .contains("the topic b");
         assertThat(check(before + fault, "monotonic-reads").outcome()).isEqualTo(Outcome.UNKNOWN);
-        assertThat(check(before + fault + "1: send a 12 @ 2\n2: read a 2=12", "monotonic-reads")
+        assertThat(check(before + fault + "1: send a 12 @ 2\n2: read a 2=12\n3: read a 0=10 1=11", "monotonic-reads")
                         .outcome())
                 .isEqualTo(Outcome.VALID);
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,11 @@ class ProgressTest {
                         .toJson());
         return Stream.concat(
                         verdict.violations().stream().map(found -> found.kind().json()),
-                        verdict.unknown().stream().map(reason -> reason.kind().json()))
+                        verdict.unknown().stream()
+                                .map(UnknownReason::kind)
+                                // These histories have no final read.
+                                .filter(kind -> kind != UnknownReason.Kind.NOT_READ_AFTER_FAULT)
+                                .map(UnknownReason.Kind::json))
                 .distinct()
                 .collect(Collectors.joining(" "));
     }

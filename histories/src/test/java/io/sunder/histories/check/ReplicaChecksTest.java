@@ -87,7 +87,7 @@ class ReplicaChecksTest extends HistoryCases {
                 historyCase("one decrease is one finding", back, SENT + before + after + after),
                 historyCase("the high watermark increases", "valid", SENT + after + before),
                 historyCase("another replica lags", "valid", SENT + before + after.replace("replica 2", "replica 3")),
-                historyCase("after a restart of that node", "valid", SENT + before + kill + after),
+                historyCase("after a restart of that node", "valid", SENT + before + kill + after + FINAL),
                 historyCase(
                         "after a restart of another node", back, SENT + before + kill.replace(" 2\n", " 3\n") + after),
                 historyCase("restarted long before", back, SENT + ISR + kill + "@60s\n" + before + after),
@@ -143,7 +143,7 @@ class ReplicaChecksTest extends HistoryCases {
                         "valid",
                         SENT + before
                                 + "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2\n"
-                                + "5: replica 2 a start=0 hw=1 0=10\n"),
+                                + "5: replica 2 a start=0 hw=1 0=10\n" + FINAL),
                 historyCase(
                         "an unclean election that is allowed",
                         "valid vanished-read/allowed*1 committed-truncation/allowed*1",
@@ -156,7 +156,7 @@ class ReplicaChecksTest extends HistoryCases {
                 historyCase(
                         "the replica's disk was wiped",
                         "valid committed-truncation/allowed*1",
-                        SENT + before + wipe + lacks),
+                        SENT + before + wipe + lacks + FINAL),
                 historyCase("a wipe cannot change a value", truncated, SENT + before + wipe + changed),
                 historyCase(
                         "compaction cannot remove the newest record",

@@ -36,7 +36,7 @@ class RulesOnReadsTest extends RuleTest {
         expect(
                 "valid",
                 THREE + ALL + "5: replica 2 a start=0 hw=2 0=10 1=11 2=98\n" + kill
-                        + "5: replica 2 a start=0 hw=1 end=3 0=10 1=11 2=12\n");
+                        + "5: replica 2 a start=0 hw=1 end=3 0=10 1=11 2=12\n6: read a 0=10 1=11 2=12");
         expect(
                 "invalid high-watermark-regression/violation*1",
                 "observer: a 2 epoch=0 isr=1,2,3\n" + THREE + ALL
@@ -144,7 +144,7 @@ class RulesOnReadsTest extends RuleTest {
                 """;
         expect("unknown", history.formatted("a"));
         expect("valid", history.formatted("b"));
-        expect("valid", history.formatted("a").replace("3: end a=1\n", ""));
+        expect("unknown", history.formatted("a").replace("3: end a=1\n", ""));
         expect("valid", history.formatted("a") + "4: read a 0=10\n");
     }
 
@@ -165,6 +165,6 @@ class RulesOnReadsTest extends RuleTest {
         String history = "header sends=false\n2: end a=%d\n2: assign-beginning a\n2: poll\n2: ok%s\n";
 
         expect("unknown", history.formatted(0, ""));
-        expect("valid", history.formatted(1, " a 0=10"));
+        expect("valid", history.formatted(1, " a 0=10\n3: read a 0=10"));
     }
 }

@@ -309,6 +309,7 @@ class TransactionCheckersTest extends HistoryCases {
                 @5s
                 3: end a=0
                 nemesis: isolate f1 end 2
+                6: read a 0=10
                 """;
         return Stream.of(
                 historyCase(

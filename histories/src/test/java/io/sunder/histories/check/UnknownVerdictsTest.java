@@ -81,7 +81,7 @@ class UnknownVerdictsTest extends HistoryCases {
         assertEquals(List.of(Kind.NO_FINAL_READ), kinds("header\n" + traffic));
         assertEquals(List.of(Kind.UNREAD_RECORDS), kinds(traffic + "1: send a 11 @ 1"));
         assertEquals(
-                List.of(Kind.FAULT_WITHOUT_EFFECT, Kind.FAULT_NOT_HEALED),
+                List.of(Kind.FAULT_WITHOUT_EFFECT, Kind.FAULT_NOT_HEALED, Kind.NOT_READ_AFTER_FAULT),
                 kinds(traffic + "nemesis: cut f1 begin 1>2"));
         assertEquals(
                 List.of(Kind.TOO_FEW_EFFECTIVE_FAULTS),

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +53,10 @@ class DumpRulesTest {
 
     private static String describe(ImportRun run) throws IOException {
         Verdict verdict = run.verdict();
-        return verdict.outcome().json()
+        // These tests are about what a file breaks. It may be too short to make any guarantee hold.
+        boolean sound =
+                verdict.unknown().stream().anyMatch(reason -> reason.kind() == UnknownReason.Kind.NOTHING_COMPARED);
+        return (sound ? "valid" : verdict.outcome().json())
                 + verdict.findings().stream()
                         .map(found -> ", " + found.anomalyClass().json() + " " + found.count() + " "
                                 + found.kind().json())

@@ -51,6 +51,11 @@ class ImportTest {
             {:process :nemesis, :type :info, :f :stop-partition, :value nil, :time 9950, :index 18}
             """;
 
+    private static final String READ_AFTER_HEAL = """
+            {:type :invoke, :f :poll, :value [[:poll]], :process 5, :time 9960, :index 19}
+            {:type :ok, :f :poll, :value [[:poll {5 [[0 1] [1 2] [2 3]]}]], :process 5, :time 9970, :index 20}
+            """;
+
     @TempDir
     Path folder;
 
@@ -84,15 +89,18 @@ class ImportTest {
 
     @Test
     void aHealthyHistoryOfJepsenIsValidThoughItsFaultsShowNoWitness() throws IOException {
-        Imported found = imported("{}", file("history.edn", JEPSEN));
+        assertEquals(
+                "unknown",
+                imported("{}", file("history.edn", JEPSEN)).verdict.outcome().json());
+        Imported found = imported("{}", file("history.edn", JEPSEN + READ_AFTER_HEAL));
         assertEquals("valid", found.verdict.outcome().json(), found.verdict::toPrettyJson);
         assertTrue(found.verdict.faults().isEmpty(), "a fault without a witness is not counted");
         assertEquals(
-                List.of("nemesis events without an id and a phase were ignored: 2"
+                List.of("nemesis events without an id and a phase excuse nothing: 2"
                         + " start-partition, 1 stop-partition"),
                 found.verdict.warnings());
         assertTrue(found.text.contains("\"isolated\",{\"n1\":[\"n"), "the events are kept");
-        assertEquals(19, found.verdict.events());
+        assertEquals(21, found.verdict.events());
     }
 
     @Test
@@ -120,7 +128,8 @@ class ImportTest {
 
     @Test
     void oldHistoriesWithoutIndexesAreNumbered() throws IOException {
-        Verdict verdict = HistoryCheck.check(file("old.edn", JEPSEN.replaceAll(", :index \\d+", "")));
+        Verdict verdict =
+                HistoryCheck.check(file("old.edn", (JEPSEN + READ_AFTER_HEAL).replaceAll(", :index \\d+", "")));
         assertEquals("valid", verdict.outcome().json(), verdict::toPrettyJson);
     }
 

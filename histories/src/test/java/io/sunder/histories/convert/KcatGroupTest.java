@@ -70,8 +70,9 @@ class KcatGroupTest {
     void aRecordThatNeverEndsIsMissingEvidence() throws IOException {
         String cut = START + records(0, 3) + "{\"topic\":\"ev\",\"part" + REVOKED;
         assertEquals(
-                "valid", verdict(START + records(0, 3) + REVOKED).get("verdict").asString());
-        assertEquals("unknown", verdict(cut).get("verdict").asString());
+                "nothing-compared",
+                verdict(START + records(0, 3) + REVOKED).at("/unknown-kinds/0").asString());
+        assertEquals("evidence-missing", verdict(cut).at("/unknown-kinds/0").asString());
     }
 
     private static String incremental(String lost, int partition) {

@@ -154,6 +154,7 @@ class ValueListTest {
         assertEquals(
                 "valid",
                 run(notice + "\n" + console("0=a") + notice + "\n" + console("1=b"))
+                        .acknowledged("a", "b")
                         .result());
     }
 
@@ -221,6 +222,7 @@ class ValueListTest {
         assertEquals(
                 "valid",
                 run("Defaulted container \"kafka\" out of: kafka\n" + console("0=a"))
+                        .acknowledged("a")
                         .result());
     }
 

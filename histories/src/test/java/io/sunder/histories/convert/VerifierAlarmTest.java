@@ -74,9 +74,10 @@ class VerifierAlarmTest {
         String status = kgo("info", "Validator status: {\\\"invalid_reads\\\":0,\\\"out_of_scope_invalid_reads\\\":4}");
 
         assertEquals(
-                "valid",
-                run(GOOD_READ + status + kgo("error", "Transaction error timeout"))
-                        .result());
+                List.of(UnknownReason.Kind.NOTHING_COMPARED),
+                run(GOOD_READ + status + kgo("error", "Transaction error timeout")).verdict().unknown().stream()
+                        .map(UnknownReason::kind)
+                        .toList());
     }
 
     @Test

@@ -48,7 +48,9 @@ import java.util.stream.Collectors;
  * 3: end a=5                               both
  * 2: read a 0=10 1=11 leader-epochs a=4@0+5@1   with the first offset of each leader epoch; also after "end"
  * 5: replica 2 a start=0 hw=2 end=3 epochs=4@0+5@1 0=10 1=11   a replica read, invoked and ok
+ * 9: read-complete invoke a b              an event of the declaration of a complete read: invoke, ok, fail or info
  * 4: crash
+ * jepsen: kill                             an event of Jepsen's nemesis
  * nemesis: kill f1 begin 1                 kind, id, phase, target (or, of a witness, what was seen)
  * nemesis: kill f1 begin 1 effects crash=1,pause=2           the same, with explicit effects
  * nemesis: kill f1 end 1 ! no shell        the same with an error
@@ -175,6 +177,11 @@ public final class HistoryText {
         String rest = what.substring(verb.length()).strip();
         if (who.equals("nemesis")) {
             nemesis(verb, rest);
+        } else if (who.equals("jepsen")) {
+            row("\"nemesis\"", "info", verb, "\"all\"", "");
+        } else if (verb.equals("read-complete")) {
+            String[] words = rest.split(" ", 2);
+            row(who, words[0], verb, "[\"" + words[1].replace(" ", "\",\"") + "\"]", "");
         } else if (who.equals("node")) {
             String[] parts = rest.split(" ", -1);
             String logDir = parts[0].equals("log-dir-offline") ? ",\"log-dir\":\"disk-a\"" : "";

@@ -149,7 +149,7 @@ final class ReportSeries implements HistoryVisitor {
         // Exclude the final read, whose rate would dwarf all others.
         if (finalReads
                 .get(event.groupPartition(group))
-                .filter(read -> read.process() == event.process() && read.requestEvent() < event.index())
+                .filter(read -> read.includesPoll(event.process(), event.index()))
                 .isPresent()) {
             return;
         }

@@ -1,10 +1,10 @@
 package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.anomaly.Disappearance.Basis;
+import io.sunder.histories.check.index.CoveringGaps;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.PartitionIndex;
-import io.sunder.histories.check.index.PartitionIndex.CompleteRead;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import io.sunder.histories.check.rule.Absence;
@@ -19,7 +19,10 @@ import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
 import java.util.BitSet;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -53,7 +56,12 @@ final class Absences {
 
     private final BitSet skippedByFinalRead = new BitSet(0);
     private final Long2LongOpenHashMap latestSentBelow = new Long2LongOpenHashMap(0);
-    private final long latestSentInCompleteRead;
+
+    /** The final read and the earlier ones that are declared complete, by the event from which they show the log. */
+    private final NavigableMap<Long, PartitionFinalRead> completeReads = new TreeMap<>();
+
+    /** The start of the last read that is declared complete, or {@link EventIndex#NONE}. */
+    private final long lastDeclaredEvent;
 
     /** Examines the gaps of all readers for the expected records. */
     Absences(PartitionCheck partition, IntPredicate expected) {
@@ -66,25 +74,39 @@ final class Absences {
         long requestedEvent = partition.history().faults().topicDeletionEvent(partition.name());
         long deletedEvent = partition.timeline().deletedEvent().orElse(EventIndex.NONE);
         this.topicLostEvent = deletedEvent < requestedEvent ? deletedEvent : EventIndex.NONE;
-        this.latestSentInCompleteRead =
-                index.completeRead().map(this::latestSent).orElse(EventIndex.NONE);
-        IntStream.range(0, gaps.size()).forEach(gap -> examine(gap, expected));
-    }
-
-    private void examine(int gap, IntPredicate expected) {
-        boolean ofFinalRead =
-                partition.finalRead().filter(read -> read.includes(gaps, gap)).isPresent();
-        partition.forEachSkipped(gap, row -> {
-            if (ofFinalRead) {
-                skippedByFinalRead.set(row);
-            }
-            if (gaps.kind(gap) != Gaps.Kind.BETWEEN_POLLS_OF_GROUP
-                    && records.lastRead(row) < gaps.completed(gap)
-                    && expected.test(row)
-                    && !partition.wasOnlySkipped(row, gap)) {
-                skipped(row, gap);
+        partition
+                .history()
+                .finalReads()
+                .declared()
+                .of(partition.number())
+                .forEach(read -> completeReads.put(read.requestEvent(), read));
+        this.lastDeclaredEvent = completeReads.isEmpty() ? EventIndex.NONE : completeReads.lastKey();
+        partition.finalRead().ifPresent(read -> completeReads.put(read.requestEvent(), read));
+        partition
+                .finalRead()
+                .ifPresent(read -> CoveringGaps.forEachRow(
+                        index, gap -> read.includes(gaps, gap), (covering, row) -> skippedByFinalRead.set(row)));
+        CoveringGaps.forEachRow(index, gap -> gaps.kind(gap) != Gaps.Kind.BETWEEN_POLLS_OF_GROUP, (covering, row) -> {
+            if (expected.test(row)) {
+                examine(row, covering);
             }
         });
+    }
+
+    /** Examines the gaps that follow a record's last read, except those that can add nothing to the evidence. */
+    private void examine(int row, CoveringGaps covering) {
+        int gap = covering.firstAfterEvent(records.lastRead(row));
+        while (gap != Records.NONE
+                && !(skips.containsKey(row) && skips.get(row).ruling().isForbidden())) {
+            if (!partition.wasOnlySkipped(row, gap)) {
+                skipped(row, gap);
+            }
+            boolean needsConfirmation = singleSkips.containsKey(row)
+                    && skippedBy.containsKey(row)
+                    && skippedBy.get(row) == gaps.process(gap)
+                    && !isConfirmed(row, gap);
+            gap = needsConfirmation ? covering.nextOfAnotherReader(gap) : covering.after(gap);
+        }
     }
 
     private void skipped(int row, int gap) {
@@ -120,7 +142,7 @@ final class Absences {
         return !records.wasRead(row)
                 || records.conflicting(row)
                 || topicLostEvent != EventIndex.NONE
-                || index.completeRead().isPresent()
+                || records.lastRead(row) < lastDeclaredEvent
                 || skips.containsKey(row)
                 || singleSkips.containsKey(row)
                 || (partition.finalRead().isPresent() && !isInFinalRead(row));
@@ -141,7 +163,6 @@ final class Absences {
         return withTopic(row)
                 .or(() -> replaced(row))
                 .or(() -> skip.filter(gap -> gap.ruling().isForbidden() && !records.wasRead(row)))
-                .or(() -> notInCompleteRead(row))
                 .or(() -> skip)
                 .or(() -> passed(row))
                 .or(() -> finalReadAfter(row).flatMap(read -> notInFinalRead(row, read)))
@@ -183,25 +204,6 @@ final class Absences {
         return Optional.of(Disappearance.loss(Basis.REPLACED, ruling, event, at(detail, event)));
     }
 
-    /** A read without an end offset may end at an open transaction, unless it has a record that was sent later. */
-    private Optional<Disappearance> notInCompleteRead(int row) {
-        return index.completeRead()
-                .filter(read -> !partition.history().hasGaps())
-                .filter(read ->
-                        records.occurrences(row).intStream().allMatch(copy -> lastShown(copy) < read.startEvent()))
-                .filter(read ->
-                        records.acked(row) || (!records.wasRead(row) && latestSentInCompleteRead > lastShown(row)))
-                .map(read -> missingBy(Basis.WHOLE_LOG, row, read.endEvent(), "a complete read does not contain it"));
-    }
-
-    private long latestSent(CompleteRead read) {
-        return IntStream.range(0, records.size())
-                .filter(row -> records.lastRead(row) > read.startEvent() && records.lastRead(row) < read.endEvent())
-                .mapToLong(records::invoked)
-                .max()
-                .orElse(EventIndex.NONE);
-    }
-
     /**
      * Readers without a recorded assignment are taken to have covered the log between them. That shows only that a
      * record which none of them received is missing.
@@ -231,9 +233,25 @@ final class Absences {
                         && latestSentBelow.computeIfAbsent(offset, records::latestSentRead) > lastShown(row);
     }
 
-    /** Returns the final read, if it is complete and began after the last event that shows a record. */
+    /** Returns the first complete read that began after the last event that shows a record, and that would show it. */
     Optional<PartitionFinalRead> finalReadAfter(int row) {
-        return partition.finalRead().filter(read -> lastShown(row) < read.requestEvent());
+        long shownEvent = lastShown(row);
+        if (records.hasReadsWithoutOffset()) {
+            // Such a read has only values, and counts for the first copy of each.
+            shownEvent = isPlaceholder(row)
+                    ? EventIndex.NEVER
+                    : Math.max(shownEvent, records.lastRead(records.original(row)));
+        }
+        return Optional.ofNullable(completeReads.higherEntry(shownEvent)).map(Map.Entry::getValue);
+    }
+
+    /** Returns whether an import has named a record after its offset, because its value is unknown or not unique. */
+    private boolean isPlaceholder(int row) {
+        if (records.acked(row) || !hasOffset(row)) {
+            return false;
+        }
+        String value = partition.value(row).text();
+        return value.endsWith("@" + records.offset(row)) || value.equals("offset " + records.offset(row));
     }
 
     private Optional<Disappearance> notInFinalRead(int row, PartitionFinalRead read) {
@@ -253,10 +271,15 @@ final class Absences {
                 deletion,
                 deletion.or(() -> losses.ofVisibleRecord(row, event)).or(() -> heldBack),
                 event,
-                () -> "the final read of " + partition.clients().consumer(read.process())
-                        + " did not find it in the log, which ended at " + read.targetOffset() + " ("
-                        + partition.at(event) + ")"
+                () -> describeLack(read) + " (" + partition.at(event) + ")"
                         + (heldBack.isForbidden() ? "" : "; an open transaction may hold it back")));
+    }
+
+    private String describeLack(PartitionFinalRead read) {
+        return read.isDeclared()
+                ? "a complete read does not contain it"
+                : "the final read of " + partition.clients().consumer(read.process())
+                        + " did not find it in the log, which ended at " + read.targetOffset();
     }
 
     /** Returns why an unread record may still become visible after the final read, if it may. */
@@ -265,7 +288,7 @@ final class Absences {
             Ruling heldBack = partition.rules().endOffsets().heldBack(row, read);
             return heldBack.or(() -> notReplicatedYet(row, read)).clause();
         }
-        return records.acked(row) || isBelow(row, read.targetOffset()) || isMarked(records.operation(row), read)
+        return records.acked(row) || isBelow(row, read.knownEndOffset()) || isMarked(records.operation(row), read)
                 ? Optional.empty()
                 : Optional.of("its transaction's marker may not have reached " + partition.name() + " yet");
     }

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 record Disappearance(Basis basis, Ruling deletion, Ruling ruling, long event, Supplier<String> detail) {
     /** The kind of evidence, which also decides under which anomaly the record is listed. */
     enum Basis {
-        /** The topic is gone, or a read that is declared complete lacks the record. */
+        /** The topic is gone. */
         WHOLE_LOG,
         /** Consumers later read another record at its offset. */
         REPLACED,

@@ -3,6 +3,7 @@ package io.sunder.histories.check.anomaly;
 import io.sunder.histories.check.anomaly.Disappearance.Basis;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.RequestedDeletions;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Decides what became of each record of a partition, from the latest evidence at its offset. A record is
  * <em>expected</em> if it was acknowledged, was read, or belongs to a transaction that must have committed. It is
  * <em>absent</em> if {@link Absences} has evidence of that, or if another record kept its offset. An absent record is
- * lost unless a deletion explains it. The decision depends on no finding; all findings and counts follow from it.
+ * lost unless a deletion explains it. Any other is served only if it was read after the last fault that could have lost
+ * it. The decision depends on no finding; all findings and counts follow from it.
  */
 final class Fates {
     /** What became of a record. If it has several copies, the first of their fates in this order applies. */
@@ -44,9 +46,11 @@ final class Fates {
     private final PartitionCheck partition;
     private final Records records;
     private final Absences absences;
+    private final long lastFaultEvent;
     private final BitSet doubted = new BitSet(0);
     private final Int2ObjectOpenHashMap<Disappearance> absent = new Int2ObjectOpenHashMap<>(0);
     private final Map<Long, Contest> contests = new HashMap<>();
+    private final Map<Integer, Fate> ofDuplicated = new HashMap<>();
 
     /** For each offset of the final log, the latest send of the records up to it. Built on first use. */
     private @Nullable NavigableMap<Long, Long> survivorSends;
@@ -55,6 +59,10 @@ final class Fates {
         this.partition = partition;
         this.records = partition.records();
         this.absences = new Absences(partition, this::isExpected);
+        this.lastFaultEvent = partition.history().faults().lastThreatEvent(partition.name());
+        if (partition.history().valueMismatch().isPresent()) {
+            return; // no read shows what became of a send
+        }
         for (int row = 0; row < records.size(); row++) {
             if (absences.isInDoubt(row) && isExpected(row)) {
                 decide(row);
@@ -183,11 +191,13 @@ final class Fates {
     /** Returns the fate of a row's record. It is lost only if all its copies are. */
     Fate of(int row) {
         return records.duplicated(row)
-                ? records.occurrences(row)
-                        .intStream()
-                        .mapToObj(this::ofCopy)
-                        .min(Comparator.naturalOrder())
-                        .orElseThrow()
+                ? ofDuplicated.computeIfAbsent(
+                        records.original(row),
+                        original -> records.occurrences(original)
+                                .intStream()
+                                .mapToObj(this::ofCopy)
+                                .min(Comparator.naturalOrder())
+                                .orElseThrow())
                 : ofCopy(row);
     }
 
@@ -199,17 +209,37 @@ final class Fates {
                 case UNDECIDED -> Fate.UNDECIDED;
                 case FORBIDDEN -> gone.basis() == Basis.HELD_BACK ? Fate.UNDECIDED : Fate.LOST;
             };
-        } else if (absences.isInFinalRead(row)) {
+        }
+        if (isVerified(row) && records.lastRead(row) > lastFaultEvent) {
             return Fate.SERVED;
         }
+        return requestedDeletion(row).isPermitted() ? Fate.DELETED : Fate.UNDECIDED;
+    }
+
+    /** Returns whether a record that is not absent was read, by the final read if there is or must be one. */
+    private boolean isVerified(int row) {
         PartitionFinalRead read = partition.finalRead().orElse(null);
-        if (read != null) {
-            boolean due = records.completed(row) < read.requestEvent();
-            return records.wasRead(row) && (!due || outlasted(read, row)) ? Fate.SERVED : Fate.UNDECIDED;
-        } else if (partition.history().requiresFinalRead() || !records.wasRead(row)) {
-            return partition.history().wasDeletedOnRequest(partition.number()) ? Fate.DELETED : Fate.UNDECIDED;
+        if (read == null) {
+            return records.wasRead(row) && !partition.history().requiresFinalRead();
         }
-        return Fate.SERVED;
+        boolean due = records.completed(row) < read.requestEvent();
+        return absences.isInFinalRead(row) || (records.wasRead(row) && (!due || outlasted(read, row)));
+    }
+
+    /** Returns whether a record is undecided only because it was not read again after the last fault. */
+    boolean precedesLastFault(int row) {
+        return !absent.containsKey(row) && isVerified(row) && records.lastRead(row) < lastFaultEvent;
+    }
+
+    long lastFaultEvent() {
+        return lastFaultEvent;
+    }
+
+    /** Rules on the deletion of a record on request, if no final read can show whether it is gone. */
+    Ruling requestedDeletion(int row) {
+        return partition.finalRead().isPresent()
+                ? Ruling.FORBIDDEN
+                : RequestedDeletions.ofRecord(partition.evidence(), row);
     }
 
     /**

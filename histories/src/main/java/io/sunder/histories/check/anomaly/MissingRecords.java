@@ -6,12 +6,10 @@ import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
-import io.sunder.histories.check.index.PartitionIndex.CompleteRead;
 import io.sunder.histories.check.index.PartitionIndex.ReaderSpan;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Judgement.Note;
-import io.sunder.histories.check.rule.RequestedDeletions;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
@@ -20,6 +18,7 @@ import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.RecordCounts;
+import io.sunder.histories.verdict.UnknownReason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +52,12 @@ public final class MissingRecords {
     public static void check(PartitionCheck partition, Report report) {
         MissingRecords check = new MissingRecords(partition, report);
         Fates fates = check.fates;
+        Optional<String> mismatch = partition.history().valueMismatch();
+        if (mismatch.isPresent()) {
+            report.add(new UnknownReason(UnknownReason.Kind.NO_COMMON_VALUE, mismatch.get()));
+            check.count();
+            return;
+        }
         fates.doubted().filter(fates::precedesConflicts).forEach(check::report);
         partition.endCheck();
         OffsetConflicts.check(partition, fates, report);
@@ -112,15 +117,13 @@ public final class MissingRecords {
     /** Reports an unread record of which nothing shows that it is missing. That makes the verdict unknown. */
     private void unseen(int row) {
         Optional<PartitionFinalRead> read = fates.absences().finalReadAfter(row);
-        boolean deleted = partition.history().wasDeletedOnRequest(partition.number());
+        Ruling requested = fates.requestedDeletion(row);
+        boolean deleted = requested.isPermitted();
         boolean settled = partition.history().visibleTransactions().provesCommit(records.operation(row));
         if (read.isPresent()) {
             heldBack(row, read.get());
         } else if (records.acked(row) && deleted) {
-            Ruling requested = RequestedDeletions.ofTopic(
-                            partition.evidence(), EventIndex.NEVER, "the topic was deleted on request")
-                    .asNormal();
-            Supplier<String> detail = () -> "no consumer read it before its topic was deleted";
+            Supplier<String> detail = () -> "no consumer read it before it was deleted";
             report.add(anomaly(AnomalyKind.LEGAL_LOSS, requested, row, detail, Records.NONE));
         } else if (records.acked(row) || (settled && !deleted)) {
             Supplier<String> detail = () -> "no consumer read it or read past it";
@@ -135,7 +138,7 @@ public final class MissingRecords {
     private void heldBack(int row, PartitionFinalRead read) {
         if (hanging == null) {
             hanging = partition.contract().isolation() == Isolation.READ_COMMITTED
-                    ? HangingTransactions.hiding(partition, read.targetOffset())
+                    ? HangingTransactions.hiding(partition, read.knownEndOffset())
                     : List.of();
         }
         Ruling ruling = Ruling.anyOf(hanging.stream());
@@ -144,7 +147,7 @@ public final class MissingRecords {
                     AnomalyKind.UNSEEN,
                     ruling.isPermitted() ? ruling : new Note(fates.absences().pending(row, read)),
                     row,
-                    () -> "the final read ended before it at " + read.targetOffset(),
+                    () -> "the final read ended before it at " + read.knownEndOffset(),
                     read.responseEvent()));
         }
     }
@@ -152,6 +155,7 @@ public final class MissingRecords {
     private void count() {
         long served = 0;
         long onlySent = 0;
+        boolean unconfirmed = false;
         RecordCounts others = RecordCounts.NONE;
         for (int row = 0; row < records.size(); row++) {
             if (records.acked(row) && !records.isCopy(row)) {
@@ -159,7 +163,10 @@ public final class MissingRecords {
                 switch (fates.of(row)) {
                     case SERVED -> served++;
                     case DELETED -> others = others.plus(new RecordCounts(1, 0, 0, 0, 0));
-                    case UNDECIDED -> others = others.plus(new RecordCounts(1, 0, 0, 0, 1));
+                    case UNDECIDED -> {
+                        others = others.plus(new RecordCounts(1, 0, 0, 0, 1));
+                        unconfirmed |= records.occurrences(row).intStream().anyMatch(fates::precedesLastFault);
+                    }
                     case LOST -> {
                         boolean read = records.occurrences(row).intStream().anyMatch(records::wasRead);
                         others = others.plus(new RecordCounts(1, 1, isForbidden(row) ? 1 : 0, read ? 1 : 0, 0));
@@ -169,6 +176,13 @@ public final class MissingRecords {
         }
         report.add(others.plus(new RecordCounts(served, 0, 0, 0, 0, onlySent)));
         report.compared(Guarantee.DURABILITY, served, "record");
+        if (unconfirmed) {
+            report.add(UnknownReason.unread(
+                    UnknownReason.Kind.NOT_READ_AFTER_FAULT,
+                    "records were not read again after the last fault (" + partition.at(fates.lastFaultEvent())
+                            + "), which may have lost them",
+                    List.of(partition.name())));
+        }
     }
 
     private boolean isForbidden(int row) {
@@ -191,7 +205,7 @@ public final class MissingRecords {
         }
         long finalReadEvent = Stream.concat(
                         partition.index().readerSpans().stream().map(ReaderSpan::fetchedAfterEvent),
-                        partition.index().completeRead().stream().map(CompleteRead::startEvent))
+                        partition.finalRead().stream().map(PartitionFinalRead::seekEvent))
                 .filter(partition::followsAllChanges)
                 .min(Comparator.naturalOrder())
                 .orElse(EventIndex.NEVER);

@@ -40,7 +40,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -368,11 +367,6 @@ public final class PartitionCheck {
                 ? undecided.stream().findFirst()
                 : Optional.of(new RuledRecord(
                         forbidden, Ruling.FORBIDDEN, 1, records().offset(forbidden)));
-    }
-
-    /** Calls the consumer with each row inside a gap. */
-    void forEachSkipped(int gap, IntConsumer row) {
-        records().forEachBetween(index().gaps().from(gap) + 1, index().gaps().to(gap), row);
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
@@ -17,14 +18,16 @@ import java.util.stream.IntStream;
  * end offsets request before or after it, and the polls of that process up to those offsets. Each further such
  * assignment is another attempt, and a later injection or heal discards all attempts. For each partition, attempts
  * whose reader requested the end offsets itself take precedence, then complete attempts, then the latest.
+ *
+ * <p>A {@code read-complete} operation is such an attempt too; see {@link DeclaredReads}.
  */
 public final class FinalReads {
     /**
      * The final read of one partition.
      *
-     * @param process the reading process
+     * @param process the reading process, or the one that declares the polls of all others complete
      * @param seekEvent index of its move to the beginning, which may precede or follow the request
-     * @param targetOffset the end offset returned after the last heal
+     * @param targetOffset the end offset returned after the last heal; unlimited for a declared read
      * @param requestEvent index of the end offsets request
      * @param responseEvent index of the response
      * @param reached the highest offset read, plus one
@@ -40,6 +43,27 @@ public final class FinalReads {
             long reached,
             boolean complete,
             Optional<ObservedLog> emptyTail) {
+        /** Returns the read that consists of all polls between the two events of a {@code read-complete}. */
+        static PartitionFinalRead declared(long process, long invokeEvent, long okEvent, long reached) {
+            return new PartitionFinalRead(
+                    process, invokeEvent, Long.MAX_VALUE, invokeEvent, okEvent, reached, true, Optional.empty());
+        }
+
+        /** Returns whether the read is declared to return all records, and so has no end offset. */
+        public boolean isDeclared() {
+            return targetOffset == Long.MAX_VALUE && seekEvent == requestEvent;
+        }
+
+        /** Returns an offset that the log had certainly reached. */
+        public long knownEndOffset() {
+            return isDeclared() ? reached : targetOffset;
+        }
+
+        /** Returns whether a poll that a process completed at an event is part of this read. */
+        public boolean includesPoll(long reader, long event) {
+            return event > requestEvent && (isDeclared() ? event < responseEvent : reader == process);
+        }
+
         /** Returns whether a gap is one of this read. */
         public boolean includes(Gaps gaps, int gap) {
             return gaps.process(gap) == process && gaps.seekEvent(gap) == seekEvent;
@@ -94,6 +118,16 @@ public final class FinalReads {
     private boolean readerRequestedEndOffsets;
     private final ArrayDeque<Attempt> attempts = new ArrayDeque<>();
 
+    private final DeclaredReads declared;
+
+    FinalReads(IntFunction<PartitionIndex> partitions) {
+        this.declared = new DeclaredReads(partitions);
+    }
+
+    public DeclaredReads declared() {
+        return declared;
+    }
+
     void faultChanged(long event) {
         healedAt = event;
         latest.clear();
@@ -125,6 +159,7 @@ public final class FinalReads {
 
     /** Ends all attempts with what they have read so far, because some of their later polls may be missing. */
     void endAttempts(int partitions) {
+        declared.distrust();
         for (int i = attempts.size(); i > 0; i--) {
             Attempt open = attempts.removeFirst();
             long[] highest =
@@ -165,7 +200,7 @@ public final class FinalReads {
 
     /** Returns whether a final read was attempted. */
     public boolean attempted() {
-        return attempts.stream().anyMatch(one -> !one.endOffsets.isEmpty());
+        return attempts.stream().anyMatch(one -> !one.endOffsets.isEmpty()) || declared.anyAfter(healedAt);
     }
 
     /**
@@ -175,6 +210,18 @@ public final class FinalReads {
      * @param leader supplies the partition's last leader, or a negative number if it is unknown
      */
     public Optional<PartitionFinalRead> of(
+            int partition, PartitionIndex index, boolean transactions, IntSupplier leader) {
+        Optional<PartitionFinalRead> attempt = bestAttempt(partition, index, transactions, leader);
+        long afterEvent = attempt.filter(PartitionFinalRead::complete)
+                .map(PartitionFinalRead::seekEvent)
+                .orElse(healedAt);
+        return declared.of(partition).stream()
+                .filter(read -> read.seekEvent > afterEvent)
+                .max(Comparator.comparingLong(PartitionFinalRead::seekEvent))
+                .or(() -> attempt);
+    }
+
+    private Optional<PartitionFinalRead> bestAttempt(
             int partition, PartitionIndex index, boolean transactions, IntSupplier leader) {
         Optional<PartitionFinalRead> incomplete = Optional.empty();
         for (Iterator<Attempt> newestFirst = attempts.descendingIterator(); newestFirst.hasNext(); ) {

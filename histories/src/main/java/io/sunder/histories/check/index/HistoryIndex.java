@@ -65,7 +65,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private final ClusterTimeline cluster = new ClusterTimeline();
     private final Faults faults = cluster.faults();
 
-    private final FinalReads finalReads = new FinalReads();
+    private final FinalReads finalReads = new FinalReads(this::partition);
     private final OperationTally tally = new OperationTally();
     private Optional<HistoryHeader> header = Optional.empty();
     private final Transactions transactions = new Transactions();
@@ -93,6 +93,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private @Nullable VisibleTransactions visibleTransactions;
     private Requirements requirements;
     private boolean hasGaps;
+    private Optional<String> valueMismatch = Optional.empty();
 
     private HistoryIndex(Requirements requirements) {
         this.requirements = requirements;
@@ -136,6 +137,7 @@ public final class HistoryIndex implements HistoryVisitor {
                 .stableOffsets()
                 .orphanedPartitions()
                 .forEach(name -> index.partition(index.partitionIds.id(name)));
+        index.valueMismatch = new ValueOverlap(index).mismatch();
         return index;
     }
 
@@ -173,6 +175,9 @@ public final class HistoryIndex implements HistoryVisitor {
         if (event.kind().sends()) {
             sends.invoked(event, operation);
             sendSlots.invoked(event);
+            reads.invokedSends(event);
+        } else if (event.kind() == OperationKind.READ_COMPLETE) {
+            finalReads.declared().onEvent(event, event.index());
 
         } else if (event.kind() == OperationKind.END_OFFSETS) {
             reads.invokedEndOffsets(event, operation);
@@ -192,7 +197,7 @@ public final class HistoryIndex implements HistoryVisitor {
         switch (operation.kind()) {
             case SEND, POLL, TXN -> completedRecords(event, operation);
             case END_OFFSETS -> reads.completedEndOffsets(event, operation);
-            case READ_COMPLETE -> reads.readComplete(event, operation);
+            case READ_COMPLETE -> finalReads.declared().onEvent(event, operation.invokeIndex());
             case REPLICA_READ -> reads.replicaRead(event, operation);
             case COMMIT -> groups.commitCompleted(event, operation);
             case ACKNOWLEDGE -> groups.acknowledged(event);
@@ -279,6 +284,11 @@ public final class HistoryIndex implements HistoryVisitor {
             revocations.gap();
             finalReads.endAttempts(partitionCount());
         }
+    }
+
+    /** Returns why the reads cannot be compared with the sends, if they have no value in common. */
+    public Optional<String> valueMismatch() {
+        return valueMismatch;
     }
 
     /** Returns whether the indexes skip events, other than in a slice. */

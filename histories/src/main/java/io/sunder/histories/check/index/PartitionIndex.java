@@ -28,10 +28,10 @@ public final class PartitionIndex {
     private final List<SkippedRetry> skippedRetries = new ArrayList<>(0);
     private final List<TruncatedRead> truncatedReads = new ArrayList<>(0);
 
-    private ReplicaIndex replicas = new ReplicaIndex();
+    private ReplicaIndex replicas = NO_REPLICA_READS;
     private final SendWindows windows = new SendWindows();
     private final List<ReadDelay> readDelays = new ArrayList<>(0);
-    private EndOffsets endOffsets = new EndOffsets();
+    private EndOffsets endOffsets = NO_END_OFFSETS;
     private final List<EpochStart> epochStarts = new ArrayList<>(0);
     private final Int2LongOpenHashMap knownEndAtUnacknowledgedSend = new Int2LongOpenHashMap(0);
     private final List<ReaderSpan> readerSpans = new ArrayList<>();
@@ -40,7 +40,6 @@ public final class PartitionIndex {
     private long latestSentReadEvent = Records.NONE;
     private final List<GroupProgress> groups = new ArrayList<>(0);
     private SendAttributes sendAttributes = NO_SEND_ATTRIBUTES;
-    private Optional<CompleteRead> completeRead = Optional.empty();
     private long knownEndOffset;
     private long lastAcknowledgementEvent = Records.NONE;
     private boolean hasTransactions;
@@ -76,9 +75,6 @@ public final class PartitionIndex {
 
     /** The first record of a leader epoch that a reader received. */
     public record EpochStart(long process, long event, int epoch, long offset) {}
-
-    /** The polls between two events are declared to have returned all records. */
-    public record CompleteRead(long startEvent, long endEvent) {}
 
     /**
      * The records that a reader received from one position on. It received all offsets in between, except for its gaps.
@@ -129,15 +125,6 @@ public final class PartitionIndex {
 
     public List<TruncatedRead> truncatedReads() {
         return truncatedReads;
-    }
-
-    void completeRead(CompleteRead read) {
-        completeRead = Optional.of(read);
-    }
-
-    /** Returns the last read that is declared complete, although it has no end offset. */
-    public Optional<CompleteRead> completeRead() {
-        return completeRead;
     }
 
     /** Returns the data from direct reads of the replicas. */

@@ -22,6 +22,12 @@ final class ReadIndexer implements PositionSteps {
         this.finalReads = finalReads;
     }
 
+    void invokedSends(Event event) {
+        for (int i = 0; i < event.sends(); i++) {
+            finalReads.declared().use(event.sendPartition(i));
+        }
+    }
+
     void invokedEndOffsets(Event event, OpenOperation operation) {
         for (int i = 0; i < event.partitionCount(); i++) {
             operation.note(
@@ -37,6 +43,9 @@ final class ReadIndexer implements PositionSteps {
             okPolls++;
         }
         hasPolledRecords |= event.groups() > 0;
+        for (int group = 0; group < event.groups(); group++) {
+            finalReads.declared().use(event.groupPartition(group));
+        }
         for (int i = 0; i < event.leaderEpochs(); i++) {
             partitions
                     .apply(event.leaderEpochPartition(i))
@@ -69,7 +78,7 @@ final class ReadIndexer implements PositionSteps {
                     event.index(),
                     event.endOffset(i),
                     leaderEpoch(event, partition));
-            partitions.apply(partition).endOffsets().add(response, knownEndAtRequest(operation, partition));
+            partitions.apply(partition).endOffsetsToUpdate().add(response, knownEndAtRequest(operation, partition));
             partitions.apply(partition).sawEndOffset(response.endOffset());
             finalReads.onEndOffset(
                     event.process(), partition, event.endOffset(i), operation.invokeIndex(), event.index());
@@ -94,14 +103,6 @@ final class ReadIndexer implements PositionSteps {
         return 0;
     }
 
-    void readComplete(Event event, OpenOperation operation) {
-        for (int i = 0; event.type() == EventType.OK && i < event.partitionCount(); i++) {
-            partitions
-                    .apply(event.partition(i))
-                    .completeRead(new PartitionIndex.CompleteRead(operation.invokeIndex(), event.index()));
-        }
-    }
-
     void replicaRead(Event event, OpenOperation operation) {
         ReplicaLogs logs = event.replicaLogs();
         if (event.type() != EventType.OK || logs.logs() == 0) {
@@ -111,7 +112,7 @@ final class ReadIndexer implements PositionSteps {
             throw new MalformedEventException("a replica read lists logs but does not identify the replica");
         }
         for (int log = 0; log < logs.logs(); log++) {
-            partitions.apply(logs.partition(log)).replicas().read(event, log, operation.invokeIndex());
+            partitions.apply(logs.partition(log)).replicasToUpdate().read(event, log, operation.invokeIndex());
             partitions.apply(logs.partition(log)).sawEndOffset(logs.highWatermark(log));
         }
     }

@@ -70,6 +70,8 @@ public final class Cleanup {
     public Ruling inFinalRead(int row, PartitionFinalRead read) {
         if (!deletes) {
             return Ruling.FORBIDDEN;
+        } else if (read.isDeclared()) {
+            return deletion(row, Absence.by(read.responseEvent())); // it need not have offsets, and so has no gaps
         }
         if (surplus == null && records.offsetOrClaim(row) == Event.UNKNOWN_OFFSET) {
             surplus = freeOffsets()

@@ -94,7 +94,7 @@ public record PartitionEvidence(
         long offset = records.offset(row);
         if (finalRead.isEmpty()
                 || offset == Event.UNKNOWN_OFFSET
-                || offset >= finalRead.get().targetOffset()) {
+                || offset >= finalRead.get().knownEndOffset()) {
             return false;
         }
         // Another consumer may still return a truncated record that it had fetched long before.

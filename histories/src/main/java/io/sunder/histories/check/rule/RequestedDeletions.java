@@ -1,6 +1,8 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.rule.Excuse.InjectedFault;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.read.Event;
 
 /**
  * Rules on records that a DeleteRecords request (KIP-107) may have removed. The request moves the log start offset to
@@ -31,6 +33,17 @@ public final class RequestedDeletions {
                         "the records before offset " + fault.effects().deletedBefore(name)
                                 + " were deleted on request")))
                 .orElse(Ruling.FORBIDDEN);
+    }
+
+    /** Rules on the deletion of a record, or of its topic, at any time. */
+    public static Ruling ofRecord(PartitionEvidence partition, int row) {
+        long offset = partition.records().offset(row);
+        return ofTopic(partition, EventIndex.NEVER, "the topic was deleted on request")
+                .or(() -> offset == Event.UNKNOWN_OFFSET
+                        ? Ruling.FORBIDDEN
+                        : new RequestedDeletions(partition)
+                                .ofOffset(offset, partition.records().invoked(row), EventIndex.NEVER))
+                .asNormal();
     }
 
     /**

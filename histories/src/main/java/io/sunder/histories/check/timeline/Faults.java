@@ -142,6 +142,7 @@ public final class Faults {
     private final RunNotes notes = new RunNotes();
     private final Set<Integer> possibleCoordinators = new HashSet<>();
     private long lastDisruptionEvent = EventIndex.NONE;
+    private long lastUnpairedEvent = EventIndex.NONE;
     private List<RecordedFault> all = List.of();
     private boolean hasTopicDeletion;
 
@@ -166,6 +167,7 @@ public final class Faults {
             notes.add(step, event.index());
         } else if (value instanceof NemesisEvent.Unpaired other) {
             unpaired.merge(other.f(), 1, Integer::sum);
+            lastUnpairedEvent = event.index();
         }
         if (value instanceof FaultEvent) {
             all = Stream.concat(ended.stream(), active.values().stream())
@@ -349,6 +351,17 @@ public final class Faults {
     /** Returns all faults in order of injection. */
     public List<RecordedFault> all() {
         return all;
+    }
+
+    /**
+     * Returns the last event of a fault that could have lost a record of a partition, or {@link EventIndex#NONE}. The
+     * nemesis of another tool does not say what it affects, so each of its events counts.
+     */
+    public long lastThreatEvent(String partition) {
+        return all.stream()
+                .filter(fault -> fault.tookEffect() && fault.effects().threatens(partition))
+                .mapToLong(fault -> fault.endIndex().orElse(fault.beginIndex()))
+                .reduce(lastUnpairedEvent, Math::max);
     }
 
     /** Returns the last event that ends a fault which took effect, or the maximum if such a fault never ended. */
