@@ -52,7 +52,7 @@ final class LineFeed extends RowFeed {
         this.truncation = truncation;
     }
 
-    /** A chunk is one line, and doubles in length while consecutive lines need the JSON parser. */
+    /** A chunk is one line, and doubles in length while at least every other line needs the JSON parser. */
     @Override
     boolean nextChunk(FastPath fastPath) throws IOException, InterruptedException {
         long before = lines;
@@ -66,7 +66,7 @@ final class LineFeed extends RowFeed {
         }
         padding = PADDING;
         chunkStartLine = lines + 1;
-        nextChunkLines = lines > before ? 1 : Math.min(2 * nextChunkLines, MAX_CHUNK_LINES);
+        nextChunkLines = lines > before + 1 ? 1 : Math.min(2 * nextChunkLines, MAX_CHUNK_LINES);
         chunkLinesLeft = nextChunkLines;
         mark();
         return true;
