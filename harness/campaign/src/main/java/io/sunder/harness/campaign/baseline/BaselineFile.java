@@ -5,6 +5,7 @@ import io.sunder.harness.diagnosis.KnownBug;
 import io.sunder.harness.diagnosis.Recognizers;
 import io.sunder.harness.diagnosis.VersionRange;
 import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.io.files.StoredFormat;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -33,6 +34,7 @@ public final class BaselineFile {
 
     static final String SHIPPED = "kafka";
 
+    private static final StoredFormat FORMAT = new StoredFormat("sunder-baseline", 1);
     private static final String HEADING = """
             # Known findings: Sunder lists them, but they do not fail a job. Add one with 'sunder baseline add RUN --ticket ID'.
             findings:
@@ -46,7 +48,15 @@ public final class BaselineFile {
     }
 
     static List<BaselineEntry> parse(String source, String text) {
-        Entries file = YamlValue.parse(source, "baseline", text).entries("include", "findings");
+        YamlValue root = YamlValue.parse(source, "baseline", text);
+        root.at(List.of(StoredFormat.FIELD)).ifPresent(stated -> {
+            try {
+                FORMAT.require(source, stated.text());
+            } catch (IllegalArgumentException e) {
+                throw stated.error(String.valueOf(e.getMessage()));
+            }
+        });
+        Entries file = root.entries(StoredFormat.FIELD, "include", "findings");
         List<BaselineEntry> entries = new ArrayList<>();
         file.find("findings")
                 .filter(findings -> findings.isList()

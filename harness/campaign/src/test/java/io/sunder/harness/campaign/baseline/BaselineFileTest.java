@@ -63,6 +63,14 @@ class BaselineFileTest {
     }
 
     @Test
+    void aLaterFormatIsRefusedBeforeItsKeys() {
+        assertThat(BaselineFile.parse("known.yaml", "format: sunder-baseline/1\nfindings: []"))
+                .isEmpty();
+        assertThatThrownBy(() -> BaselineFile.parse("known.yaml", "format: sunder-baseline/2\nbugs: []"))
+                .hasMessageContaining("later version");
+    }
+
+    @Test
     void anEntryForAnExitMatchesOnlyItsErrorWithAnyNumbers() {
         String text = """
                 findings:
