@@ -74,11 +74,15 @@ class ArrivalTest {
 
     /** Files that do not pass. Each {@code %s} in the arguments stands for one of them. */
     private record Sample(String arguments, List<String> files) {
- Sample(String arguments, String... files) { this(arguments, List.of(files)); } }
+        Sample(String arguments, String... files) {
+            this(arguments, List.of(files));
+        }
+    }
 
     /** Returns the sample of each format by its name. */
     private static Map<String, Sample> samples() {
-        String kgo = "time=\"2024-01-01T07:06:37Z\" level=debug msg=\"Consumed %s000000.00000000000000000%d on p=0 at o=%2$d\"\n";
+        String kgo =
+                "time=\"2024-01-01T07:06:37Z\" level=debug msg=\"Consumed %s000000.00000000000000000%d on p=0 at o=%2$d\"\n";
         String dequeue = "1\tdequeue\tRESPONSE\tSUCCESS\t%s\tk0\t1700000000008\t2\n";
         String two = FILE + " " + FILE;
         String sent = "a\n\u00f6\nc\n";
@@ -99,14 +103,17 @@ class ArrivalTest {
         all.put("kafka-verifiable", new Sample("%s --read-back %s", SENT, "a\n\u00f6\n"));
         all.put(
                 "kafka-console-consumer",
-                new Sample(two, SENT, "Partition:0\tOffset:1\t\u00f6\nPartition:0\tOffset:2\tc\nPartition:0\tOffset:3\tc\n"));
+                new Sample(
+                        two,
+                        SENT,
+                        "Partition:0\tOffset:1\t\u00f6\nPartition:0\tOffset:2\tc\nPartition:0\tOffset:3\tc\n"));
         all.put("kcat", new Sample(two, SENT, kcat(0, 1, "", "\u00f6") + kcat(0, 2, "", "c") + kcat(0, 3, "", "c")));
         all.put(
                 "kafka-dump-log",
                 new Sample(
                         two,
                         dump().plain(0, 1, 2, 3).toString(),
-                        dump().plain(0, 1, 2).record(3, "other").toString()));
+                        dump().plain(0, 1, 2, 3).toString().replace("v3", "other")));
         all.put("kgo-verifier", new Sample(FILE, kgo.formatted("", 0) + kgo.formatted("ABORTED MSG: ", 1)));
         all.put("redpanda-chaos", new Sample(FILE, """
                 1\t0\tstarted\tw1\tproducer
@@ -126,6 +133,15 @@ class ArrivalTest {
         all.put("acknowledged", new Sample("--acknowledged %s --read-back %s", sent, "a\n\u00f6\n"));
         all.put("read-back", new Sample("--acknowledged %s --read-back %s", sent, sent + "c\n"));
         all.put("partial-read-back", new Sample("--acknowledged %s --partial-read-back %s", sent, "a\n\u00f6\n"));
+        all.put(
+                "table",
+                new Sample(
+                        "--acknowledged %s --fields value=id,outcome=status --read-back %s --fields value=id",
+                        "id;status\na;ok\nb;timeout\n\"\u00f6\";ok\nc;ok\n", "{\"id\":\"a\"}\n{\"id\":\"\u00f6\"}\n"));
+        all.put(
+                "pattern",
+                new Sample(
+                        "--acknowledged %s --read-back %s --pattern ^got.(?<value>.+)$", sent, "got a\ngot \u00f6\n"));
         return all;
     }
 
@@ -226,7 +242,8 @@ class ArrivalTest {
     }
 
     private static Path pipe(Path file, byte[] content) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor())
+                .isZero();
         Thread.ofPlatform().daemon().start(() -> {
             try {
                 Files.write(file, content);

@@ -8,12 +8,12 @@ import io.sunder.harness.incident.LogFinding;
 import io.sunder.harness.incident.LoggedLeaders.LoggedState;
 import io.sunder.harness.runner.ReportFile;
 import io.sunder.histories.convert.HistoryImport;
+import io.sunder.histories.history.SavedForm;
 import io.sunder.histories.history.read.HistorySource;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,13 +95,14 @@ class BrokerLogsTest {
         assertThat(logs.lines()).hasSize(7);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void aByteOrderMarkNamesTheEncoding(Charset encoding) throws IOException {
-        Path marked = Files.write(folder.resolve("marked.log"), ("\uFEFF" + DEPOSED).getBytes(encoding));
-        assertThat(BrokerLogs.isLog(HistorySource.of(marked))).isTrue();
-        assertThat(read(marked).lines())
-                .isEqualTo(read(file("plain.log", DEPOSED)).lines());
+    @Test
+    void everySavedFormHasTheSameLines() throws IOException {
+        BrokerLogs plain = read(file("plain.log", DEPOSED));
+        for (SavedForm form : SavedForm.all("a broker's log").subList(0, 30)) {
+            Path saved = Files.write(folder.resolve("saved.log"), form.bytes(DEPOSED));
+            assertThat(BrokerLogs.isLog(HistorySource.of(saved))).isTrue();
+            assertThat(read(saved).lines()).as("%s", form).isEqualTo(plain.lines());
+        }
     }
 
     @Test
