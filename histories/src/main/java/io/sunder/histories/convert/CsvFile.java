@@ -16,7 +16,6 @@ import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.history.read.TextLines;
 import io.sunder.histories.history.write.CsvTable;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
-import it.unimi.dsi.fastutil.longs.LongArrays;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +24,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -41,6 +41,7 @@ final class CsvFile {
 
     private static final List<String> COLUMNS = List.of(CsvOperation.COLUMNS.split(","));
     private static final Pattern IMPLIED_FIELD = Pattern.compile("\"(index|time|process|type|f|value)\":");
+    private static final int MAX_KNOWN_DETAILS = 10_000;
     private static final int MAX_ROW_LENGTH = 1 << 27;
 
     private final EventLines parser = new EventLines();
@@ -49,16 +50,42 @@ final class CsvFile {
     /** Lets equal cells share one string. */
     private final Map<String, String> names = new HashMap<>();
 
-    /** The operations with records, by the index of the invocation and by that of the completion. */
-    private final Long2ObjectOpenHashMap<CsvOperation> operations = new Long2ObjectOpenHashMap<>();
+    /** The events, in pages of consecutive indexes. A map of single events would miss the CPU cache at each access. */
+    private final Long2ObjectOpenHashMap<Page> pages = new Long2ObjectOpenHashMap<>();
 
-    /** The JSON of each other event, and the details of each event of an operation, by index. */
-    private final Long2ObjectOpenHashMap<String> details = new Long2ObjectOpenHashMap<>();
+    /** The first distinct cells of details, parsed. Most sends only name one of a few producers. */
+    private final Map<String, Details> knownDetails = new HashMap<>();
 
     private Optional<ObjectNode> header = Optional.empty();
     private List<String> row = List.of();
     private long lastCompletion;
     private boolean sorted;
+
+    /** The fields of an operation's two events, each as a JSON object or an empty string. */
+    private record Details(String invoke, String complete) {
+        static Details of(String cell) {
+            ObjectNode both = EventLines.tree(cell);
+            return new Details(fields(both.path("invoke")), fields(both.path("complete")));
+        }
+
+        private static String fields(JsonNode fields) {
+            return fields.isObject() && !fields.isEmpty() ? RowWriter.json(fields) : "";
+        }
+    }
+
+    private static final class Page {
+        private static final int SIZE = 32;
+
+        /** The operation with records that an event invokes or completes. */
+        private final @Nullable CsvOperation[] operations = new CsvOperation[SIZE];
+
+        /** The details of such an event, and the JSON of any other. */
+        private final @Nullable String[] json = new String[SIZE];
+
+        boolean has(int slot) {
+            return operations[slot] != null || json[slot] != null;
+        }
+    }
 
     /** Reads a file. Throws {@link HistoryException} if it is malformed. */
     CsvFile(HistorySource source) {
@@ -80,7 +107,7 @@ final class CsvFile {
                     throw in.error("ends without a newline, so it may be cut; if it is whole, append a newline");
                 }
                 row = next.getFields();
-                if (!row.stream().allMatch(String::isBlank)) {
+                if (!row.get(0).isBlank() || !row.stream().allMatch(String::isBlank)) {
                     add();
                 }
             }
@@ -150,8 +177,10 @@ final class CsvFile {
             // Whether it is an error depends on the header, which may come later.
             index = EventLines.tree(json).path("index").asLong(NONE);
         }
-        requireUnused(index);
-        details.put(index, json);
+        if (index < 0) {
+            throw new MalformedEventException("the event has no index");
+        }
+        unused(index).json[slot(index)] = json;
     }
 
     private void addRecord(boolean read) {
@@ -160,7 +189,7 @@ final class CsvFile {
         if (read && completeIndex == NONE) {
             throw new MalformedEventException("a read must have a complete-index");
         }
-        CsvOperation operation = operations.get(invokeIndex);
+        CsvOperation operation = page(invokeIndex).operations[slot(invokeIndex)];
         if (operation == null || operation.invokeIndex() != invokeIndex) {
             operation = new CsvOperation(
                     number("process"),
@@ -171,41 +200,50 @@ final class CsvFile {
                     numberOr("invoke-ns", 0),
                     numberOr("complete-ns", 0),
                     new ArrayList<>(1));
-            put(invokeIndex, operation);
+            unused(invokeIndex).operations[slot(invokeIndex)] = operation;
             if (completeIndex != NONE) {
-                put(completeIndex, operation);
+                unused(completeIndex).operations[slot(completeIndex)] = operation;
             }
         }
         sorted |= completeIndex != NONE && completeIndex < lastCompletion;
         lastCompletion = completeIndex;
         operation.lines().add(new Line(read, name("key"), numberOr("offset", NONE), exact("value")));
-        if (!cell("details").isEmpty()) {
-            ObjectNode fields = EventLines.tree(cell("details"));
-            addDetails(operation.invokeIndex(), fields.path("invoke"));
-            addDetails(operation.completeIndex(), fields.path("complete"));
+        String cell = cell("details");
+        if (!cell.isEmpty()) {
+            Details details = knownDetails.size() < MAX_KNOWN_DETAILS || knownDetails.containsKey(cell)
+                    ? knownDetails.computeIfAbsent(cell, Details::of)
+                    : Details.of(cell);
+            addDetails(operation.invokeIndex(), details.invoke);
+            addDetails(operation.completeIndex(), details.complete);
         }
     }
 
-    private void addDetails(long index, JsonNode fields) {
-        if (index != NONE && fields.isObject() && !fields.isEmpty()) {
-            details.put(index, RowWriter.json(fields));
+    private void addDetails(long index, String fields) {
+        if (index != NONE && !fields.isEmpty()) {
+            page(index).json[slot(index)] = fields;
         }
     }
 
-    private void put(long index, CsvOperation operation) {
-        requireUnused(index);
-        operations.put(index, operation);
+    private Page page(long index) {
+        return pages.computeIfAbsent(index / Page.SIZE, number -> new Page());
     }
 
-    private void requireUnused(long index) {
-        if (operations.containsKey(index) || details.containsKey(index)) {
+    private static int slot(long index) {
+        return (int) (index % Page.SIZE);
+    }
+
+    /** Returns the page for a new event. */
+    private Page unused(long index) {
+        Page page = page(index);
+        if (page.has(slot(index))) {
             throw new MalformedEventException("two events have the index " + index);
         }
+        return page;
     }
 
     private String cell(String column) {
-        int position = positions.getOrDefault(column, row.size());
-        return position < row.size() ? row.get(position) : "";
+        Integer position = positions.get(column);
+        return position != null && position < row.size() ? row.get(position) : "";
     }
 
     private String name(String column) {
@@ -227,7 +265,7 @@ final class CsvFile {
 
     /** A data frame writes {@code 5.0} in a column that has empty cells. */
     private long number(String column) {
-        String cell = exact(column);
+        String cell = cell(column);
         try {
             long number = Long.parseLong(cell, 0, cell.length() - (cell.endsWith(".0") ? 2 : 0), 10);
             if (number >= 0) {
@@ -236,8 +274,8 @@ final class CsvFile {
         } catch (NumberFormatException e) {
             // reported below
         }
-        throw new MalformedEventException(
-                column + " must be an integer that is not negative, found '" + ImportNotes.excerpt(cell) + "'");
+        throw new MalformedEventException(column + " must be an integer that is not negative, found '"
+                + ImportNotes.excerpt(exact(column)) + "'");
     }
 
     boolean hasDetails() {
@@ -250,23 +288,26 @@ final class CsvFile {
 
     /** Returns the indexes of all events, in ascending order. */
     long[] indexes() {
-        long[] indexes = LongStream.concat(
-                        operations.keySet().longStream(),
-                        details.keySet().longStream().filter(index -> !operations.containsKey(index)))
+        return pages.keySet()
+                .longStream()
+                .sorted()
+                .flatMap(number -> IntStream.range(0, Page.SIZE)
+                        .filter(pages.get(number)::has)
+                        .mapToLong(slot -> (number * Page.SIZE) + slot))
                 .toArray();
-        LongArrays.radixSort(indexes);
-        return indexes;
     }
 
     /** Returns the operation with records that an event invokes, if any. */
     Optional<CsvOperation> invokedBy(long index) {
-        return Optional.ofNullable(operations.get(index)).filter(operation -> operation.invokeIndex() == index);
+        return Optional.ofNullable(page(index).operations[slot(index)])
+                .filter(operation -> operation.invokeIndex() == index);
     }
 
     /** Returns an event as a line of JSON. */
     String event(long index) {
-        CsvOperation operation = operations.get(index);
-        String fields = details.getOrDefault(index, "");
+        Page page = page(index);
+        CsvOperation operation = page.operations[slot(index)];
+        String fields = Objects.requireNonNullElse(page.json[slot(index)], "");
         if (operation == null) {
             return fields;
         }
