@@ -6,11 +6,10 @@ import io.sunder.histories.convert.merge.ImportListener;
 import io.sunder.histories.convert.merge.ImportNotes;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.read.HistorySource;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,7 +29,7 @@ final class FieldLog extends ClientLog {
     private final Kind kind;
     private final HistorySource file;
     private final FieldLayout layout;
-    private final Map<String, PollGrouper> polls = new HashMap<>();
+    private final Map<String, PollGrouper> polls = new LinkedHashMap<>();
 
     FieldLog(Kind kind, HistorySource file, FieldLayout layout) {
         super(kind.format(), "a log with " + kind.content(), kind.option() + " FILE --fields or --pattern");
@@ -54,11 +53,16 @@ final class FieldLog extends ClientLog {
         return kind != Kind.ACKNOWLEDGED && layout.has(Field.PARTITION);
     }
 
+    /** After the log has been read, returns its consumers in the order of their first reads. */
+    Set<String> consumers() {
+        return polls.keySet();
+    }
+
     /** After the log has been read, returns a client that went back to an earlier offset. */
     Optional<String> clientThatWentBack() {
-        return polls.keySet().stream()
-                .filter(client -> Objects.requireNonNull(polls.get(client)).hasRewound())
-                .sorted()
+        return polls.entrySet().stream()
+                .filter(consumer -> consumer.getValue().hasRewound())
+                .map(Map.Entry::getKey)
                 .findFirst();
     }
 

@@ -6,19 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A log line that is a JSON object, with accessors for the fields that client logs commonly have. */
 record JsonLine(JsonNode node) {
-    private static final ObjectReader READER = JsonMapper.builder(JsonFactory.builder()
-                    .recyclerPool(JsonRecyclerPools.threadLocalPool())
-                    .build())
-            .build()
-            .readerFor(JsonNode.class);
+    private static final JsonMapper MAPPER = new JsonMapper();
 
     /**
      * Parses a line.
@@ -31,7 +24,7 @@ record JsonLine(JsonNode node) {
             return Optional.empty();
         }
         try {
-            return Optional.of(new JsonLine(READER.readTree(text)));
+            return Optional.of(new JsonLine(PlainJson.parse(text).orElseGet(() -> MAPPER.readTree(text))));
         } catch (JacksonException e) {
             throw new MalformedEventException("is not valid JSON: " + e.getOriginalMessage());
         }

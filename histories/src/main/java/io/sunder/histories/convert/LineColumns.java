@@ -68,6 +68,9 @@ sealed interface LineColumns {
 
         private static String text(JsonNode parent, String name) {
             JsonNode found = child(parent, name);
+            if (found.isIntegralNumber() || found.isString()) {
+                return found.asString();
+            }
             int dot = name.indexOf('.');
             if (found.isMissingNode() && dot > 0) {
                 return text(unquoted(child(parent, name.substring(0, dot))), name.substring(dot + 1));

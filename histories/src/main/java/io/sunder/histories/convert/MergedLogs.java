@@ -259,6 +259,13 @@ final class MergedLogs {
             String file = fileName(log);
             EventWriter events = new EventWriter(
                     index, out, group, client -> log.format().clientName(file, client), listed, firstSends.get(i));
+            if (log.format() instanceof FieldLog fields && index.hasSeveralConsumers()) {
+                // The log does not show when a consumer joined the group, so each is a member from the start.
+                for (String consumer : fields.consumers()) {
+                    events.polling(consumer);
+                    events.polled(consumer);
+                }
+            }
             long earliestNanos =
                     newestRecordNanos.size() > 1 ? newestRecordNanos.getOrDefault(log, Entry.UNTIMED) : Entry.UNTIMED;
             Merged merged = new Merged(i, earliestNanos, followsConsumers(log), log.entries(), events);

@@ -235,9 +235,14 @@ public final class ImportIndex implements ImportListener {
 
     /** Replaces the placeholder topic in a partition name with the actual topic. */
     String resolveTopic(String partition) {
-        return partition.startsWith(UNNAMED_TOPIC)
-                ? resolvedNames.computeIfAbsent(partition, name -> topic + name.substring(UNNAMED_TOPIC.length()))
-                : partition;
+        String resolved = resolvedNames.get(partition);
+        if (resolved == null) {
+            resolved = partition.startsWith(UNNAMED_TOPIC)
+                    ? topic + partition.substring(UNNAMED_TOPIC.length())
+                    : partition;
+            resolvedNames.put(partition, resolved);
+        }
+        return resolved;
     }
 
     /** Returns the partitions for which a log names any record, or else the one that is assumed. */

@@ -68,7 +68,8 @@ public final class ReadBackEvents implements ImportListener {
 
     /** Returns whether values were read back, and no other file has any of them. They then prove no loss. */
     public boolean isUnrelated() {
-        return firstValue.isPresent() && !sharesValue;
+        boolean hasOtherFiles = !index.sends().isEmpty() || !index.observed().isEmpty();
+        return firstValue.isPresent() && !sharesValue && hasOtherFiles;
     }
 
     public void end() {
