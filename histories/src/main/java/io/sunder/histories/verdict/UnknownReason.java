@@ -115,8 +115,7 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         /** The tool that wrote an imported log reported a problem itself. */
         VERIFIER_ALARM(Category.CLUSTER, Guarantee.values()),
         /** Records were sent and read, but no value is on both sides. They are probably written in different forms. */
-        NO_COMMON_VALUE(
-                Category.MISSING_EVIDENCE, DURABILITY, NO_DUPLICATES, Guarantee.ORDER, Guarantee.CONSISTENT_READS),
+        NO_COMMON_VALUE(Category.MISSING_EVIDENCE, DURABILITY),
         /** Acknowledged records were never consumed, and no consumer read past them. */
         UNREAD_RECORDS(Category.MISSING_EVIDENCE, DURABILITY),
         /** Acknowledged records were read, but not after the last fault that could have lost them. */

@@ -97,6 +97,12 @@ class ComparisonsTest extends HistoryCases {
     }
 
     @Test
+    void aPollThatWasInFlightDuringTheFaultDoesNotCount() {
+        assertThat(reasons(SENT + "2: poll\n" + fault("crash=1") + "2: ok a 0=10 1=11"))
+                .containsExactly(Kind.NOT_READ_AFTER_FAULT);
+    }
+
+    @Test
     void eachEventOfJepsensNemesisCounts() {
         String history = SENT + "1: send b 12 @ 0\njepsen: kill\n" + READ + "2: read b 0=12\n";
 

@@ -47,6 +47,8 @@ class DeclaredReadsTest extends HistoryCases {
         expect("invalid vanished-read/violation*1", sent + declared("t-0 ?=10"));
         expect("valid", sent + declared("t-0 ?=10 ?=11"));
         expect("invalid vanished-read/violation*2", "header sends=false\n" + READ + declared(""));
+        expect("valid", "header sends=false\n" + READ + declared("t-0 ?=10 ?=11"));
+        expect("unknown", "header sends=false\n" + declared("t-0 ?=10 ?=11"));
     }
 
     @Test

@@ -210,7 +210,7 @@ final class Fates {
                 case FORBIDDEN -> gone.basis() == Basis.HELD_BACK ? Fate.UNDECIDED : Fate.LOST;
             };
         }
-        if (isVerified(row) && records.lastRead(row) > lastFaultEvent) {
+        if (isVerified(row) && followsLastFault(row)) {
             return Fate.SERVED;
         }
         return requestedDeletion(row).isPermitted() ? Fate.DELETED : Fate.UNDECIDED;
@@ -228,7 +228,14 @@ final class Fates {
 
     /** Returns whether a record is undecided only because it was not read again after the last fault. */
     boolean precedesLastFault(int row) {
-        return !absent.containsKey(row) && isVerified(row) && records.lastRead(row) < lastFaultEvent;
+        return !absent.containsKey(row) && isVerified(row) && !followsLastFault(row);
+    }
+
+    /** A poll that was in flight during a fault may return what it had fetched before. */
+    private boolean followsLastFault(int row) {
+        long readEvent = records.lastRead(row);
+        return readEvent > lastFaultEvent
+                && (absences.isInFinalRead(row) || partition.history().pollBeganAfter(readEvent, lastFaultEvent));
     }
 
     long lastFaultEvent() {

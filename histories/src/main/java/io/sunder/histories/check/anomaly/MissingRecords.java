@@ -176,6 +176,9 @@ public final class MissingRecords {
         }
         report.add(others.plus(new RecordCounts(served, 0, 0, 0, 0, onlySent)));
         report.compared(Guarantee.DURABILITY, served, "record");
+        if (!partition.history().recordsSends()) {
+            report.compared(Guarantee.DURABILITY, readAgain(), "record", "%s read again");
+        }
         if (unconfirmed) {
             report.add(UnknownReason.unread(
                     UnknownReason.Kind.NOT_READ_AFTER_FAULT,
@@ -183,6 +186,15 @@ public final class MissingRecords {
                             + "), which may have lost them",
                     List.of(partition.name())));
         }
+    }
+
+    /** Counts the records without an acknowledgement that an earlier read and the final read both have. */
+    private long readAgain() {
+        return partition.finalRead().stream()
+                .flatMapToInt(read -> IntStream.range(0, records.size())
+                        .filter(row -> !records.acked(row) && records.firstRead(row) < read.seekEvent()))
+                .filter(row -> fates.absences().isInFinalRead(row) && fates.of(row) == Fate.SERVED)
+                .count();
     }
 
     private boolean isForbidden(int row) {

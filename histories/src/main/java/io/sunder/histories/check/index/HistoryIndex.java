@@ -240,6 +240,7 @@ public final class HistoryIndex implements HistoryVisitor {
     @Override
     public void nemesis(Event event) {
         progress.nemesis(event);
+        reads.nemesis(event);
         advance(event);
         if (faults.onEvent(event)) {
             finalReads.faultChanged(event.index());
@@ -450,6 +451,11 @@ public final class HistoryIndex implements HistoryVisitor {
                 .find(process)
                 .map(one -> one.fetchedAfterEvent(pollEvent))
                 .orElse(EventIndex.NONE);
+    }
+
+    /** Returns whether the poll that completed at an event was invoked after an event of the nemesis. */
+    public boolean pollBeganAfter(long completionEvent, long nemesisEvent) {
+        return reads.pollBeganAfter(completionEvent, nemesisEvent);
     }
 
     public FinalReads finalReads() {

@@ -8,18 +8,32 @@ import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.OpenOperation;
 import io.sunder.histories.history.read.ReplicaLogs;
+import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
 import java.util.function.IntFunction;
 
 /** Adds leader epochs, end offsets, the logs of replicas and the start of a final read to the indexes. */
 final class ReadIndexer implements PositionSteps {
     private final IntFunction<PartitionIndex> partitions;
     private final FinalReads finalReads;
+
+    /** The invocations of the polls during which the nemesis has acted, by their completions. */
+    private final Long2LongOpenHashMap spanningPolls = new Long2LongOpenHashMap(0);
+
+    private long lastNemesisEvent = Records.NONE;
     private long okPolls;
     private boolean hasPolledRecords;
 
     ReadIndexer(IntFunction<PartitionIndex> partitions, FinalReads finalReads) {
         this.partitions = partitions;
         this.finalReads = finalReads;
+    }
+
+    void nemesis(Event event) {
+        lastNemesisEvent = event.index();
+    }
+
+    boolean pollBeganAfter(long completionEvent, long nemesisEvent) {
+        return spanningPolls.getOrDefault(completionEvent, completionEvent) > nemesisEvent;
     }
 
     void invokedSends(Event event) {
@@ -43,6 +57,9 @@ final class ReadIndexer implements PositionSteps {
             okPolls++;
         }
         hasPolledRecords |= event.groups() > 0;
+        if (event.groups() > 0 && operation.invokeIndex() < lastNemesisEvent) {
+            spanningPolls.put(event.index(), operation.invokeIndex());
+        }
         for (int group = 0; group < event.groups(); group++) {
             finalReads.declared().use(event.groupPartition(group));
         }
