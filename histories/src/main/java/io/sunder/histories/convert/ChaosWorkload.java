@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
  * {@code tx_subscribe} are supported. A value consists of the writing server and its sequence number: {@code w1/3308}.
  */
 final class ChaosWorkload extends ClientLog {
-    private static final Pattern LINE = Pattern.compile("-?\\d+\t\\d+\t[a-z]+(\t.*)?");
-    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+    private static final Pattern LINE = Pattern.compile("-?\\d+\t\\d+\t[a-z]+(?:\t|$)");
+    private static final int MAX_DIGITS = 18;
     private static final long NANOS_PER_MICRO = 1_000;
 
     ChaosWorkload() {
@@ -31,7 +31,7 @@ final class ChaosWorkload extends ClientLog {
 
     @Override
     public boolean matches(List<String> start) {
-        return !start.isEmpty() && LINE.matcher(start.get(0)).matches();
+        return !start.isEmpty() && LINE.matcher(start.get(0)).lookingAt();
     }
 
     @Override
@@ -49,13 +49,17 @@ final class ChaosWorkload extends ClientLog {
         return new Workload();
     }
 
+    private static boolean isNumber(String text) {
+        return text.length() <= MAX_DIGITS && LoggedTimes.isDigits(text);
+    }
+
     private static final class Workload implements Reader {
         private final Map<String, Worker> workers = new HashMap<>();
         private long nanos = Entry.UNTIMED;
 
         @Override
         public Optional<Entry> read(String text) {
-            if (!LINE.matcher(text).matches()) {
+            if (!LINE.matcher(text).lookingAt()) {
                 throw new MalformedEventException(
                         "is not a workload.log line: expected a thread, microseconds and an action, found '"
                                 + ImportNotes.excerpt(text) + "'");
@@ -136,7 +140,7 @@ final class ChaosWorkload extends ClientLog {
 
         /** Parses a read. rw_subscribe logs the partition first; tx_subscribe reads a record in order to forward it. */
         private Consumer<ImportListener> read(List<String> arguments) {
-            boolean subscribes = NUMBER.matcher(column(arguments, 1, "read")).matches();
+            boolean subscribes = isNumber(column(arguments, 1, "read"));
             String recordPartition = subscribes
                     ? ImportListener.UNNAMED_TOPIC + "-" + number(arguments, 0, "read")
                     : "source-" + number(arguments, 2, "read");
@@ -212,9 +216,7 @@ final class ChaosWorkload extends ClientLog {
             return switch (ended) {
                 case IDLE -> sink -> {};
                 case SENDING -> {
-                    boolean hasOffset = type == EventType.OK
-                            && !arguments.isEmpty()
-                            && NUMBER.matcher(arguments.get(0)).matches();
+                    boolean hasOffset = type == EventType.OK && !arguments.isEmpty() && isNumber(arguments.get(0));
                     long sent = hasOffset ? Long.parseLong(arguments.get(0)) : ImportListener.NO_OFFSET;
                     yield sink -> sink.sent(thread, outcome, sent, error);
                 }
@@ -228,7 +230,7 @@ final class ChaosWorkload extends ClientLog {
         }
 
         private Consumer<ImportListener> log(List<String> arguments) {
-            if (arguments.size() != 2 || !NUMBER.matcher(arguments.get(1)).matches()) {
+            if (arguments.size() != 2 || !isNumber(arguments.get(1))) {
                 return sink -> {};
             }
             List<String> topicPartitions = List.of(ImportListener.UNNAMED_TOPIC + "-" + arguments.get(1));
@@ -249,7 +251,7 @@ final class ChaosWorkload extends ClientLog {
 
         private static long number(List<String> arguments, int i, String action) {
             String found = column(arguments, i, action);
-            if (!NUMBER.matcher(found).matches()) {
+            if (!isNumber(found)) {
                 throw new MalformedEventException(
                         "column " + (i + 1) + " after '" + action + "' must be a number, found '" + found + "'");
             }

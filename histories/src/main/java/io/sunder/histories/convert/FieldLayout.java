@@ -36,8 +36,8 @@ public record FieldLayout(
         TOPIC("topic"),
         PARTITION("part(?:ition)?"),
         OFFSET("off(?:set)?"),
-        TIME("time\\w*|ts\\w*|t_\\w+|\\w+_at"),
-        CLIENT("(?:client|consumer|producer|worker)\\w*"),
+        TIME("time\\w*|(?:\\w+_)?ts(?:_\\w+)?|t_\\w+|\\w+_at"),
+        CLIENT("(?:client|consumer|producer|worker|writer|reader)\\w*"),
         OUTCOME("outcome|status|result|ok|success|acked");
 
         private final String usualNames;
@@ -82,7 +82,7 @@ public record FieldLayout(
             String[] sides = entry.split("=", 2);
             Field field = Field.of(sides[0].strip(), "name in --fields");
             String names = sides[sides.length - 1].strip();
-            if (columns.put(field, names.isEmpty() ? List.of() : List.of(names.split("\\+"))) != null) {
+            if (columns.put(field, names.isEmpty() ? List.of() : List.of(names.split("\\+", -1))) != null) {
                 throw new IllegalArgumentException("--fields has " + field.word() + " twice");
             }
         }

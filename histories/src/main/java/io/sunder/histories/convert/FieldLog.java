@@ -106,15 +106,16 @@ final class FieldLog extends ClientLog {
             String time = fields.get(Field.TIME);
             long nanos = ABSENT.contains(time) ? Entry.UNTIMED : times.nanos(time);
             String client = layout.has(Field.CLIENT) ? named(fields.get(Field.CLIENT)) : "";
-            Optional<Entry> entry = kind == Kind.ACKNOWLEDGED ? Entry.of(nanos, send(client)) : read(nanos, client);
+            Optional<Entry> entry = kind == Kind.ACKNOWLEDGED ? Entry.of(nanos, send(client)) : received(nanos, client);
             records++;
             return entry;
         }
 
         /** A bare number would read like an offset or a count in a verdict. */
         private String named(String client) {
-            boolean isNumber = !client.isEmpty() && client.chars().allMatch(Character::isDigit);
-            return isNumber ? (kind == Kind.ACKNOWLEDGED ? "producer " : "consumer ") + client : client;
+            return LoggedTimes.isDigits(client)
+                    ? (kind == Kind.ACKNOWLEDGED ? "producer " : "consumer ") + client
+                    : client;
         }
 
         private Consumer<ImportListener> send(String client) {
@@ -137,7 +138,7 @@ final class FieldLog extends ClientLog {
             };
         }
 
-        private Optional<Entry> read(long nanos, String client) {
+        private Optional<Entry> received(long nanos, String client) {
             if (!succeeded(fields.get(Field.OUTCOME))) {
                 return Entry.of(nanos, sink -> {});
             }

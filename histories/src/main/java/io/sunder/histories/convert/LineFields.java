@@ -8,7 +8,6 @@ import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.HistorySource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,7 @@ final class LineFields {
     private final HistorySource file;
     private final Optional<LineColumns> columns;
     private final List<Place> places = new ArrayList<>();
-    private final String[] texts = new String[Field.values().length];
+    private final Map<Field, String> texts = new EnumMap<>(Field.class);
     /** The fields of JSON lines that no line has had so far. */
     private final Set<String> unseen = new TreeSet<>();
 
@@ -40,7 +39,6 @@ final class LineFields {
     LineFields(FieldLayout layout, HistorySource file, List<String> firstLines) {
         this.layout = layout;
         this.file = file;
-        Arrays.fill(texts, "");
         for (Field field : Field.values()) {
             if (layout.has(field)) {
                 places.add(new Place(
@@ -119,7 +117,7 @@ final class LineFields {
                 Matcher found = place.columns.isEmpty() ? inLine.orElseThrow() : match(text);
                 text = join(place.groups, group -> Objects.requireNonNullElse(found.group(group), ""));
             }
-            texts[place.field.ordinal()] = text;
+            texts.put(place.field, text);
         }
         return true;
     }
@@ -157,7 +155,7 @@ final class LineFields {
 
     /** Returns a field of the last line, or an empty string if it has none. */
     String get(Field field) {
-        return texts[field.ordinal()];
+        return texts.getOrDefault(field, "");
     }
 
     /** Reports what was skipped, at the end of the file. Throws a {@code HistoryException} if a name was wrong. */

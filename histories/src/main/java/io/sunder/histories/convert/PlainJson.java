@@ -34,7 +34,7 @@ final class PlainJson {
         do {
             String name = skip('"') ? string() : null;
             JsonNode value = (name != null && skip(':')) ? value(depth) : null;
-            if (value == null) {
+            if (name == null || value == null) {
                 return null;
             }
             object.set(name, value);

@@ -114,6 +114,10 @@ public final class UnloggedSends implements ImportListener {
 
     @Override
     public void listedAsRead(String consumer, String value) {
+        if (index.isAcknowledged("", value)) {
+            sharesValue = true;
+            return;
+        }
         listedReads
                 .next(consumer, value)
                 .ifPresent(match -> observed(

@@ -1,8 +1,8 @@
 package io.sunder.histories.convert.merge;
 
 import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
+import it.unimi.dsi.fastutil.objects.ObjectOpenHashSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,7 +18,7 @@ final class ValueSets {
     /** {@code numbers} has a word of bits for each 64 numbers, because values are mostly consecutive. */
     private record ValueSet(Long2LongOpenHashMap numbers, Set<String> strings) {
         private ValueSet() {
-            this(new Long2LongOpenHashMap(), new HashSet<>());
+            this(new Long2LongOpenHashMap(), new ObjectOpenHashSet<>());
         }
     }
 
