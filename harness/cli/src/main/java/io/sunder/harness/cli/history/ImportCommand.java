@@ -30,6 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
             "  sunder import store/latest/history.edn -o history.jsonl.zst",
             "  sunder import producer.log consumer-1.log consumer-2.log -o history.jsonl --contract acks=1",
             "  sunder import --acknowledged sent.txt --read-back received.txt -o history.jsonl",
+            "  sunder import --acknowledged sent.csv --fields value=id,outcome=ok --read-back ids.txt -o history.jsonl",
             "  kcat -C -J -b localhost:9092 -t orders -e | sunder import - -o history.jsonl",
             "",
             "Assumptions are reported on standard error, and explained in docs/reference/histories.md."
@@ -60,7 +61,7 @@ public final class ImportCommand implements Runnable {
     void describe(CommandSpec spec) {
         List<String> description = new ArrayList<>();
         description.add("Converts another tool's history or logs to a Sunder history.");
-        description.add("The format is detected from the content. Supported formats:");
+        description.add("Lists, and other logs with --fields or --pattern, need options. Supported formats:");
         ImportFormats.ALL.forEach(format -> description.add("  - " + format.description()));
         description.add("");
         spec.usageMessage().description(description.toArray(String[]::new));
