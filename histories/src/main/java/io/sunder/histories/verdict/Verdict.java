@@ -232,7 +232,7 @@ public record Verdict(
     }
 
     /**
-     * Returns all losses, if {@link #findings()} lists another anomaly in place of some of them. Otherwise returns none.
+     * Returns all losses if {@link #findings()} lists another anomaly in place of some, and otherwise none.
      */
     List<Findings> incompletelyListedLosses() {
         List<Findings> losses =
