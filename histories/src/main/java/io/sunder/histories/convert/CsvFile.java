@@ -39,7 +39,7 @@ final class CsvFile {
     static final Pattern COLUMN_NAMES =
             Pattern.compile("(?=.*\\binvoke-index\\b)(?=.*\\bcomplete-index\\b)[^,;\\t]*([,;\\t]).*");
 
-    private static final List<String> COLUMNS = List.of(CsvOperation.COLUMNS.split(","));
+    private static final List<String> COLUMNS = List.of(CsvOperation.COLUMNS.split(",", -1));
     private static final Pattern IMPLIED_FIELD = Pattern.compile("\"(index|time|process|type|f|value)\":");
     private static final int MAX_KNOWN_DETAILS = 10_000;
     private static final int MAX_ROW_LENGTH = 1 << 27;

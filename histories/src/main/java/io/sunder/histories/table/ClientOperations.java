@@ -1,5 +1,6 @@
 package io.sunder.histories.table;
 
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.read.Event;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Lists the operations of a history in order of completion, followed by those that never completed. */
 public final class ClientOperations implements HistoryVisitor {
@@ -32,16 +34,22 @@ public final class ClientOperations implements HistoryVisitor {
     private final Consumer<ClientOperation> consumer;
     private final List<ClientOperation> unfinished = new ArrayList<>();
 
+    /** The final read of each partition, by its id. */
+    private final List<Optional<PartitionFinalRead>> finalReads;
+
     /** The first event of the final read of each process that has one. */
     private final Map<Long, Long> finalReaders = new HashMap<>();
 
     private ClientOperations(HistoryIndex history, Consumer<ClientOperation> consumer) {
         this.history = history;
         this.consumer = consumer;
-        for (int partition = 0; partition < history.partitionCount(); partition++) {
-            history.finalRead(partition)
-                    .ifPresent(read -> finalReaders.merge(read.process(), read.seekEvent(), Math::min));
-        }
+        this.finalReads = IntStream.range(0, history.partitionCount())
+                .mapToObj(history::finalRead)
+                .toList();
+        finalReads.stream()
+                .flatMap(Optional::stream)
+                .filter(read -> !read.isDeclared())
+                .forEach(read -> finalReaders.merge(read.process(), read.seekEvent(), Math::min));
     }
 
     /** Passes on each operation of a history, which is read a second time. */
@@ -95,6 +103,11 @@ public final class ClientOperations implements HistoryVisitor {
                         >= finalReaders.getOrDefault(operation.process(), Long.MAX_VALUE);
         for (int group = 0; group < end.groups(); group++) {
             int partition = end.groupPartition(group);
+            finalRead |= partition < finalReads.size()
+                    && finalReads
+                            .get(partition)
+                            .filter(read -> read.includesPoll(operation.process(), completeEvent))
+                            .isPresent();
             for (int i = end.groupStart(group); i < end.groupEnd(group); i++) {
                 items.add(record("read", partition, end.recordOffset(i), end.recordValue(i)));
             }

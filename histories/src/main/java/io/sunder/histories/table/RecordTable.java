@@ -4,6 +4,7 @@ import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.anomaly.RecordFates;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.replica.LogStructure;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader;
@@ -48,7 +49,7 @@ public final class RecordTable {
 
     private void write(PartitionCheck partition) {
         Records records = partition.records();
-        RecordFates fates = new RecordFates(partition);
+        RecordFates fates = new RecordFates(partition, LogStructure::check);
         for (int row = 0; row < records.size(); row++) {
             if (!records.isCopy(row)) {
                 IntList copies = records.occurrences(row);

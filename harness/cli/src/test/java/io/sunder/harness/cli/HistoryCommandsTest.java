@@ -255,6 +255,14 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void theReadBackOfPlainListsIsTheFinalRead() throws IOException {
+        String list = file("list.txt", "7\n");
+        Ended table = sunder("export", "--table", "operations", "--acknowledged", list, "--read-back", list);
+        assertTrue(table.out.contains(",false,send,topic-0,-1,7,"), table.out);
+        assertTrue(table.out.contains(",true,read,topic-0,-1,7,"), table.out);
+    }
+
+    @Test
     void aFailedExportKeepsTheExistingFile() throws IOException {
         String bad = file("bad.jsonl", VALID + "{}x\n");
         String target = file("target.csv", "precious");

@@ -26,7 +26,7 @@ class RecordCountsTest {
     void inGeneratedHistories() throws IOException {
         Set<String> fates = new HashSet<>();
         List<Mutator> mutators = Mutators.all();
-        for (int seed = 0; seed < Integer.getInteger("sunder.seeds", 100); seed++) {
+        for (int seed = 0; seed < 100; seed++) {
             HistoryShape shape = HistoryShape.generate(seed, 200);
             GeneratedHistory history = HistoryGenerator.generate(shape);
             Random random = new Random(seed);

@@ -2,9 +2,9 @@ package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.finding.AnomalyLocations;
 import io.sunder.histories.check.finding.AnomalyLocations.FindingPlace;
+import io.sunder.histories.check.finding.Checker;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
-import io.sunder.histories.check.replica.LogStructure;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.BitSet;
 import java.util.Locale;
@@ -40,14 +40,18 @@ public final class RecordFates {
     private final Fates fates;
     private final BitSet duplicated = new BitSet();
 
-    /** Examines a partition that no checker has examined yet. */
-    public RecordFates(PartitionCheck partition) {
+    /**
+     * Examines a partition that no checker has examined yet.
+     *
+     * @param dumps the checker of dumped logs, which also finds duplicates
+     */
+    public RecordFates(PartitionCheck partition, Checker<PartitionCheck> dumps) {
         this.records = partition.records();
         this.fates = new Fates(partition);
         Report report = new Report(partition.history(), 0, Optional.empty());
         MissingRecords.check(partition, report);
         partition.endCheck();
-        LogStructure.check(partition, report);
+        dumps.check(partition, report);
         report.locations()
                 .filter(found -> found.kind() == AnomalyKind.DUPLICATE)
                 .flatMap(AnomalyLocations::places)

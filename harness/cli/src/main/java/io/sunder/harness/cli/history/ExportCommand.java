@@ -150,6 +150,7 @@ public final class ExportCommand implements Runnable {
 
     private static HistoryIndex recordsOf(HistorySource source) {
         HistoryIndex history = index(source);
+        history.valueMismatch().ifPresent(why -> System.err.println("sunder: note: " + Printable.line(why)));
         if (history.externalLogs().start().isPresent()) {
             System.err.println("sunder: note: the writes of your own clients have no rows, since only the trace shows"
                     + " them; the verdict counts them too");
