@@ -9,12 +9,13 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -47,6 +48,9 @@ final class RejectedBatches {
     private final ViolatedPartition partition;
     private final Records records;
 
+    /** For the original row of a duplicated value, its rows by offset. */
+    private final Map<Integer, NavigableMap<Long, Integer>> copies = new HashMap<>();
+
     /** By the first offset of the new producer epoch. */
     private final Map<Long, Optional<Rejection>> rejections = new HashMap<>();
 
@@ -66,13 +70,17 @@ final class RejectedBatches {
         }
         int row = violation.row();
         return violation.kind() == AnomalyKind.DUPLICATE
-                ? records.occurrences(row)
-                        .intStream()
-                        .boxed()
-                        .filter(copy -> records.offset(copy) < records.offset(row))
-                        .max(Comparator.comparingLong(records::offset))
-                        .flatMap(previous -> pair(previous, row))
+                ? previousCopy(row).flatMap(previous -> pair(previous, row))
                 : overtaken(row).flatMap(late -> pair(row, late));
+    }
+
+    private Optional<Integer> previousCopy(int row) {
+        NavigableMap<Long, Integer> byOffset = copies.computeIfAbsent(records.original(row), original -> {
+            NavigableMap<Long, Integer> all = new TreeMap<>();
+            records.occurrences(original).forEach(copy -> all.put(records.offset(copy), copy));
+            return all;
+        });
+        return Optional.ofNullable(byOffset.lowerEntry(records.offset(row))).map(Map.Entry::getValue);
     }
 
     private Optional<BatchPair> pair(int first, int second) {
