@@ -6,6 +6,8 @@ import java.lang.reflect.Constructor;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.DeserializationConfig;
@@ -31,6 +33,7 @@ import tools.jackson.databind.ser.bean.BeanSerializerBase;
  */
 final class RecordInstantiator extends StdValueInstantiator {
     private final Constructor<?> constructor;
+    private volatile @Nullable Minimum[] minimums = {};
 
     private RecordInstantiator(StdValueInstantiator standard, Constructor<?> constructor) {
         super(standard);
@@ -52,7 +55,7 @@ final class RecordInstantiator extends StdValueInstantiator {
         for (int i = 0; i < fields.length; i++) {
             SettableBeanProperty field = fields[i];
             arguments[i] = values.hasParameter(field) ? values.getParameter(context, field) : absent(context, field);
-            Minimum minimum = field.getAnnotation(Minimum.class);
+            Minimum minimum = minimums(fields)[i];
             if (minimum != null && lowest(arguments[i]) < minimum.value()) {
                 throw DatabindException.from(
                                 context, "must be at least " + minimum.value() + ", found " + lowest(arguments[i]))
@@ -64,6 +67,16 @@ final class RecordInstantiator extends StdValueInstantiator {
         } catch (ReflectiveOperationException e) {
             throw rewrapCtorProblem(context, e);
         }
+    }
+
+    /** The fields are the same in each call, and looking up their annotations takes longer than parsing them. */
+    private @Nullable Minimum[] minimums(SettableBeanProperty[] fields) {
+        if (minimums.length != fields.length) {
+            minimums = Stream.of(fields)
+                    .map(field -> field.getAnnotation(Minimum.class))
+                    .toArray(Minimum[]::new);
+        }
+        return minimums;
     }
 
     private Object absent(DeserializationContext context, SettableBeanProperty field) {

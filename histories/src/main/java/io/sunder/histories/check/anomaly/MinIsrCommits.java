@@ -44,10 +44,10 @@ public final class MinIsrCommits {
     private static boolean reportAt(PartitionCheck partition, Report report, AnomalyKind kind, int row, long event) {
         Records records = partition.records();
         int minimum = partition.evidence().contract(records.invoked(row), event).effectiveMinIsr();
-        List<Integer> holders = partition.rules().copies().possibleHolders(row, event);
-        int copies = holders.size() + partition.rules().copies().unobservedHolders(row, event);
+        List<Integer> holders = partition.rules().copies().possibleHolders(row, event, minimum);
         // The leader itself had a copy, even if it led under another controller, whose ISR was never observed.
-        boolean tooFewCopies = Math.max(1, copies) < minimum;
+        boolean tooFewCopies = holders.size() < minimum
+                && Math.max(1, holders.size() + partition.rules().copies().unobservedHolders(row, event)) < minimum;
         if (!tooFewCopies && !partition.timeline().allLeadersHadIsrBelow(minimum, records.invoked(row), event)) {
             return false;
         }

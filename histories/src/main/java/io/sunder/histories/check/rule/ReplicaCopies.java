@@ -3,6 +3,7 @@ package io.sunder.histories.check.rule;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -31,16 +32,31 @@ public final class ReplicaCopies {
         this.timeline = partition.timeline();
     }
 
-    /** Returns the replicas that the history does not rule out as in-sync holders of a record at the given event. */
-    public List<Integer> possibleHolders(int row, long committedEvent) {
+    /** Returns up to {@code limit} replicas that the history does not rule out as in-sync holders of a record. */
+    public List<Integer> possibleHolders(int row, long committedEvent, int limit) {
         long sentEvent = partition.records().invoked(row);
         long offset = partition.records().offset(row);
         Optional<List<List<Integer>>> isrs = timeline.usedIsrs(sentEvent, committedEvent);
-        return timeline.replicas().stream()
-                .filter(node -> !partition.nodes().wasStopped(node, sentEvent, committedEvent))
-                .filter(node -> !wasPolledWithout(node, offset, sentEvent, committedEvent))
-                .filter(node -> isrs.isEmpty() || isrs.get().stream().anyMatch(isr -> isr.contains(node)))
-                .toList();
+        List<Integer> holders = new ArrayList<>();
+        for (int node : timeline.replicas()) {
+            if (holders.size() < limit
+                    && (isrs.isEmpty() || isInAny(node, isrs.get()))
+                    && !partition.nodes().wasStopped(node, sentEvent, committedEvent)
+                    && !wasPolledWithout(node, offset, sentEvent, committedEvent)) {
+                holders.add(node);
+            }
+        }
+        return holders;
+    }
+
+    /** This runs for every record, where a stream would take most of the time. */
+    private static boolean isInAny(int node, List<List<Integer>> isrs) {
+        for (List<Integer> isr : isrs) {
+            if (isr.contains(node)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,10 +75,22 @@ final class SecretNames {
             "uri",
             "url");
 
+    private static final int MAX_DECIDED = 10_000;
+
+    /** Caches the answers, because the lines of a log repeat a few names. */
+    private static final Map<String, Boolean> DECIDED = new ConcurrentHashMap<>();
+
     private SecretNames() {}
 
     /** Returns whether the value of a name is secret. A node or topic suffix such as {@code @2} is ignored. */
     static boolean isSecret(String name) {
+        if (DECIDED.size() >= MAX_DECIDED) {
+            DECIDED.clear();
+        }
+        return DECIDED.computeIfAbsent(name, SecretNames::decide);
+    }
+
+    private static boolean decide(String name) {
         String plain = name.replaceFirst("@[\\w.-]+$", "");
         List<String> words = WORD_BOUNDARY
                 .splitAsStream(plain)
