@@ -128,7 +128,12 @@ public final class MultiPassCheck {
                 throw e; // a pipe cannot be read twice
             }
             progress.accept("does not fit in memory; restarting with --multi-pass");
-            return check(source, maxExamples, scratch, defaultPassBytes(), progress);
+            try {
+                return check(source, maxExamples, scratch, defaultPassBytes(), progress);
+            } catch (NoClassDefFoundError unusable) {
+                e.addSuppressed(unusable);
+                throw e; // memory ran out in the initializer of a class, which the JVM never tries again
+            }
         }
     }
     /**

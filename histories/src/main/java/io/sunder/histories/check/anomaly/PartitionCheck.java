@@ -76,7 +76,7 @@ public final class PartitionCheck {
             this.shareFetches = new ShareFetches(trace);
             this.servedReads = new ServedReads(trace);
             this.reportedRecords = Stream.generate(ReportedRecords::new)
-                    .limit(history.partitionCount())
+                    .limit(history.transactions().any() ? history.partitionCount() : 0)
                     .toList();
         }
 
@@ -88,7 +88,7 @@ public final class PartitionCheck {
             return shareFetches;
         }
 
-        /** Returns the records that have a finding, by partition. */
+        /** Returns the records that have a finding, by partition. They are kept only if there are transactions. */
         public List<ReportedRecords> reportedRecords() {
             return reportedRecords;
         }
@@ -121,7 +121,9 @@ public final class PartitionCheck {
     public PartitionCheck(Scope scope, int number) {
         this.scope = scope;
         this.number = number;
-        this.reportedRecords = scope.reportedRecords().get(number);
+        this.reportedRecords = scope.reportedRecords().isEmpty()
+                ? new ReportedRecords()
+                : scope.reportedRecords().get(number);
         this.evidence = PartitionEvidence.of(scope.history(), number);
         this.rules = PartitionRules.of(evidence);
         this.firstFaultEvent = scope.history().faults().all().stream()

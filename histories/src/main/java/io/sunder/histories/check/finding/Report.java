@@ -278,16 +278,16 @@ public final class Report {
                 key.byContract,
                 List.copyOf(cell.grounds))));
         return new CheckResult(
-                Findings.merge(findings),
-                unknown,
-                comparisons,
-                untested,
+                List.copyOf(Findings.merge(findings)),
+                List.copyOf(unknown),
+                List.copyOf(comparisons),
+                List.copyOf(untested),
                 records,
-                partitions,
+                List.copyOf(partitions),
                 clients,
                 application,
                 witness,
-                riskySettings,
+                List.copyOf(riskySettings),
                 settings);
     }
 }

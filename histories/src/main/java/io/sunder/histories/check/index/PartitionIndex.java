@@ -6,6 +6,8 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.read.Event;
+import it.unimi.dsi.fastutil.ints.Int2LongMap;
+import it.unimi.dsi.fastutil.ints.Int2LongMaps;
 import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -33,8 +35,8 @@ public final class PartitionIndex {
     private final List<ReadDelay> readDelays = new ArrayList<>(0);
     private EndOffsets endOffsets = NO_END_OFFSETS;
     private final List<EpochStart> epochStarts = new ArrayList<>(0);
-    private final Int2LongOpenHashMap knownEndAtUnacknowledgedSend = new Int2LongOpenHashMap(0);
-    private final List<ReaderSpan> readerSpans = new ArrayList<>();
+    private Int2LongMap knownEndAtUnacknowledgedSend = Int2LongMaps.EMPTY_MAP;
+    private final List<ReaderSpan> readerSpans = new ArrayList<>(0);
     private final List<ReadTwice> readTwice = new ArrayList<>();
     private int latestSentRead = Records.NONE;
     private long latestSentReadEvent = Records.NONE;
@@ -266,6 +268,9 @@ public final class PartitionIndex {
      * Remembers the {@link #knownEndOffset} at the invocation of a send that was not acknowledged, in case it is read.
      */
     void mayBeWritten(int row, long knownEndBefore) {
+        if (knownEndAtUnacknowledgedSend.isEmpty()) {
+            knownEndAtUnacknowledgedSend = new Int2LongOpenHashMap();
+        }
         knownEndAtUnacknowledgedSend.put(row, knownEndBefore);
     }
 

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the records that consumers receive to the indexes of the partitions, with the gaps, steps back and truncations
@@ -32,7 +33,7 @@ final class PollIndexer implements PositionSteps {
         /** The rows from this one on were sent after the first poll, so a read does not date them any later. */
         private final int olderRows;
 
-        private final IntOpenHashSet withoutOffsets = new IntOpenHashSet(0);
+        private @Nullable IntOpenHashSet withoutOffsets;
         private int lastRow = Records.NONE;
         private long continuedPolls;
 
@@ -41,6 +42,13 @@ final class PollIndexer implements PositionSteps {
 
         private Reading(int olderRows) {
             this.olderRows = olderRows;
+        }
+
+        private IntOpenHashSet withoutOffsets() {
+            if (withoutOffsets == null) {
+                withoutOffsets = new IntOpenHashSet(0);
+            }
+            return withoutOffsets;
         }
     }
 
@@ -118,7 +126,7 @@ final class PollIndexer implements PositionSteps {
         PartitionIndex index = partitions.apply(at.partition());
         int row = index.records().readWithoutOffset(poll.recordValue(i), poll.index());
         boolean member = consumer.group().isPresent();
-        IntOpenHashSet seen = reading(at).withoutOffsets;
+        IntOpenHashSet seen = reading(at).withoutOffsets();
         if (!consumer.inShareGroup() && (poll.type() == EventType.OK ? !seen.add(row) : seen.contains(row))) {
             index.readTwice().add(new PartitionIndex.ReadTwice(consumer.process(), row, poll.index(), member));
         }

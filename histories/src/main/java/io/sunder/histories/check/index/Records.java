@@ -4,6 +4,8 @@ import io.sunder.histories.check.index.LongColumn.RowTable;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.read.Event;
+import it.unimi.dsi.fastutil.ints.Int2LongMap;
+import it.unimi.dsi.fastutil.ints.Int2LongMaps;
 import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntArrays;
@@ -85,7 +87,7 @@ public final class Records {
     private short[] flags = new short[2];
     private int[] operations = IntArrays.EMPTY_ARRAY;
     private long @Nullable [] sortedOffsets;
-    private final Int2LongOpenHashMap claimed = new Int2LongOpenHashMap(0);
+    private Int2LongMap claimed = Int2LongMaps.EMPTY_MAP;
 
     /** Two values at one offset; {@code event} is the index of the event that revealed the conflict. */
     public record Conflict(long offset, int row, int otherRow, long event) {}
@@ -93,10 +95,7 @@ public final class Records {
     /** A further offset of the value in {@code row}; {@code event} is the index of the event that revealed the copy. */
     public record SecondOffset(int row, int copy, long event) {}
 
-    Records() {
-
-        claimed.defaultReturnValue(Event.UNKNOWN_OFFSET);
-    }
+    Records() {}
 
     /** Records the invocation of a send. Returns the new row, or {@link #NONE} if the value was sent before. */
     public int invoked(long value, long process, long event, boolean txn) {
@@ -239,6 +238,7 @@ public final class Records {
 
     /** Stores the offset that the broker returned for a record whose transaction was not acknowledged. */
     void claim(int row, long offset) {
+        claimed = claimed.isEmpty() ? new Int2LongOpenHashMap() : claimed;
         claimed.put(row, offset);
     }
 
@@ -474,7 +474,7 @@ public final class Records {
      * {@link Event#UNKNOWN_OFFSET}.
      */
     public long claimedOffset(int row) {
-        return claimed.get(row);
+        return claimed.getOrDefault(row, Event.UNKNOWN_OFFSET);
     }
 
     /** Returns the {@link #offset} of a row or, without one, its {@link #claimedOffset}. */

@@ -16,6 +16,12 @@ public final class PartitionIds {
     /** More than a cluster can have. The limit is needed because each partition costs more memory than its name. */
     private static final int MAX_PARTITIONS = 200_000;
 
+    /** What a check needs for a partition with few records, even in several passes, including room for garbage. */
+    private static final long PARTITION_BYTES = 4_500;
+
+    /** With more, a check would collect garbage for minutes before it ran out of memory. */
+    private static final long MAX_IN_HEAP = Runtime.getRuntime().maxMemory() / PARTITION_BYTES;
+
     private final Object2IntOpenHashMap<String> ids = new Object2IntOpenHashMap<>();
     private volatile String[] names = new String[16];
     private volatile int count;
@@ -50,6 +56,10 @@ public final class PartitionIds {
         int id = count;
         if (id == MAX_PARTITIONS) {
             throw new MalformedEventException("there are more than " + MAX_PARTITIONS + " partitions");
+        } else if (id == MAX_IN_HEAP) {
+            throw new MalformedEventException(
+                    "there are more than " + MAX_IN_HEAP
+                            + " partitions, which is too many for the heap; each needs about 5 KB, so increase it, for example with SUNDER_JAVA_OPTIONS=-Xmx1g");
         }
         String[] grown = id == names.length ? Arrays.copyOf(names, 2 * id) : names;
         grown[id] = name;
