@@ -20,7 +20,7 @@ public final class PartitionIds {
     private static final long PARTITION_BYTES = 4_500;
 
     /** With more, a check would collect garbage for minutes before it ran out of memory. */
-    private static final long MAX_IN_HEAP = Runtime.getRuntime().maxMemory() / PARTITION_BYTES;
+    private final long maxInHeap;
 
     private final Object2IntOpenHashMap<String> ids = new Object2IntOpenHashMap<>();
     private volatile String[] names = new String[16];
@@ -31,6 +31,11 @@ public final class PartitionIds {
     private int lastId = NONE;
 
     public PartitionIds() {
+        this(Runtime.getRuntime().maxMemory());
+    }
+
+    PartitionIds(long heapBytes) {
+        maxInHeap = heapBytes / PARTITION_BYTES;
         ids.defaultReturnValue(NONE);
     }
 
@@ -56,9 +61,9 @@ public final class PartitionIds {
         int id = count;
         if (id == MAX_PARTITIONS) {
             throw new MalformedEventException("there are more than " + MAX_PARTITIONS + " partitions");
-        } else if (id == MAX_IN_HEAP) {
+        } else if (id == maxInHeap) {
             throw new MalformedEventException(
-                    "there are more than " + MAX_IN_HEAP
+                    "there are more than " + maxInHeap
                             + " partitions, which is too many for the heap; each needs about 5 KB, so increase it, for example with SUNDER_JAVA_OPTIONS=-Xmx1g");
         }
         String[] grown = id == names.length ? Arrays.copyOf(names, 2 * id) : names;
