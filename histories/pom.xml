@@ -40,6 +40,7 @@
     <dependency>
       <groupId>us.bpsm</groupId>
       <artifactId>edn-java</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>

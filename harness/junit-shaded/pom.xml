@@ -387,10 +387,6 @@
                   <shadedPattern>io.sunder.shaded.de.siegmar.</shadedPattern>
                 </relocation>
                 <relocation>
-                  <pattern>us.bpsm.</pattern>
-                  <shadedPattern>io.sunder.shaded.us.bpsm.</shadedPattern>
-                </relocation>
-                <relocation>
                   <pattern>com.samskivert.</pattern>
                   <shadedPattern>io.sunder.shaded.com.samskivert.</shadedPattern>
                 </relocation>

@@ -32,10 +32,6 @@
           <artifactId>*</artifactId>
         </exclusion>
         <exclusion>
-          <groupId>us.bpsm</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
           <groupId>com.github.luben</groupId>
           <artifactId>*</artifactId>
         </exclusion>

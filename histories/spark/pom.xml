@@ -114,7 +114,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <excludeGroupIds>io.sunder,tools.jackson,it.unimi.dsi,us.bpsm,de.siegmar,info.picocli</excludeGroupIds>
+              <excludeGroupIds>io.sunder,tools.jackson,it.unimi.dsi,de.siegmar,info.picocli</excludeGroupIds>
               <outputDirectory>${project.build.directory}/spark-home/jars</outputDirectory>
             </configuration>
           </execution>

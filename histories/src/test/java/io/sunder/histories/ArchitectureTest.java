@@ -148,7 +148,6 @@ class ArchitectureTest {
                         "com.fasterxml.jackson..",
                         "it.unimi.dsi.fastutil..",
                         "com.github.luben.zstd..",
-                        "us.bpsm.edn..",
                         "de.siegmar.fastcsv..",
                         "org.HdrHistogram..",
                         "org.apache.commons.io..",
