@@ -23,9 +23,14 @@ public enum FileKind {
     UNKNOWN;
 
     private static final int TAR_MAGIC_POSITION = 257;
+    private static final int EVIDENCE_BYTES = 1 << 16;
+    private static final Pattern EVENT = Pattern.compile("\"type\" ?: ?\"invoke\"|:type :invoke");
 
     /** The start of Sunder's other files, such as verdicts and traces. */
     private static final Pattern OTHER_OUTPUT = Pattern.compile("\\{\\s*\"format\"\\s*:\\s*\"sunder-(?!history)");
+
+    private static final Pattern NAME_OF_HISTORY = Pattern.compile(
+            "(?i).*\\.(?:jsonl|ndjson|edn|jepsen|fressian)(?:\\.\\w+)?|history\\.(?:json|csv|txt)(?:\\.\\w+)?");
 
     /** Detects the kind of a file. {@code fromStart} must return a source that reads it from its first byte. */
     public static FileKind of(Supplier<HistorySource> fromStart) {
@@ -51,6 +56,34 @@ public enum FileKind {
         } catch (IOException | HistoryException e) {
             return UNKNOWN;
         }
+    }
+
+    /**
+     * Returns whether a file of {@link #UNKNOWN} kind may be a history or a client's log that is damaged: it has the name
+     * of a history, cannot be opened, or is text that mentions a record or an event.
+     */
+    public static boolean mayBeEvidence(HistorySource source) {
+        try {
+            HistorySource.Content content = source.content();
+            String start;
+            try (InputStream in = content.bytes()) {
+                start = new String(in.readNBytes(EVIDENCE_BYTES), StandardCharsets.ISO_8859_1);
+            }
+            if (OTHER_OUTPUT.matcher(start).lookingAt()) {
+                return false;
+            }
+            return NAME_OF_HISTORY.matcher(source.name()).matches()
+                    || content.truncation().get().isPresent()
+                    || (start.indexOf('\0') < 0 && start.lines().anyMatch(FileKind::mentionsRecord));
+        } catch (IOException | HistoryException e) {
+            return true;
+        }
+    }
+
+    /** The log of a server or a test may quote a record. */
+    private static boolean mentionsRecord(String line) {
+        return !line.startsWith("[")
+                && (ClientLog.isDamaged(line) || EVENT.matcher(line).find());
     }
 
     private static boolean isOfHistory(String line) {

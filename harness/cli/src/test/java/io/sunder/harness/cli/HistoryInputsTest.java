@@ -96,7 +96,7 @@ class HistoryInputsTest {
     @Test
     void logsAreNotJudgedWithoutAFileThatCannotBeRead() throws IOException {
         write("logs/c.log", CONSUMER);
-        write("logs/p.log", "garbage\n");
+        write("logs/p.log", PRODUCER.replace("{", ""));
 
         assertThat(outcomes("~logs")).containsExactly("refused");
         assertThat(outcomes("~logs/c.log ~missing.log")).containsExactly("refused");
@@ -117,16 +117,68 @@ class HistoryInputsTest {
     }
 
     @Test
-    void eachRunOfAnUnpackedArtifactIsCheckedButOnlyTheLatestOfAStore() throws IOException {
+    void aDirectoryMeansAllItsRuns() throws IOException {
         write("ci/a/20270101T000000.000Z/history.jsonl.zst", INVALID);
         Path newest =
                 write("ci/a/20270102T000000.000Z/history.jsonl.zst", VALID).getParent();
 
         assertThat(outcomes("~ci")).containsExactly("invalid", "valid");
         assertThat(outcomes("~ci/latest")).containsExactly("valid");
-        sunder("report ~ci").expect(ExitCode.VALID, "20270102");
         Files.createSymbolicLink(folder.resolve("ci/latest"), newest);
-        assertThat(outcomes("~ci")).containsExactly("valid");
+        assertThat(outcomes("~ci")).containsExactly("invalid", "valid");
+        for (String command : List.of("report", "explain", "export", "baseline show")) {
+            sunder(command + " ~ci").expect(ExitCode.USAGE, "2 histories");
+        }
+        sunder("report ~ci/latest").expect(ExitCode.VALID);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"b.jsonl.gz", "b.jsonl.xz", "b.edn", "history.txt", "b/test.jepsen", "b/results.edn", "a/b.jsonl"
+            })
+    void aFileThatMayBeAHistoryIsNotSkipped(String name) throws IOException {
+        write("ci/a/history.jsonl.zst", VALID);
+        write("ci/notes.txt", "nothing");
+        sunder("check ~ci").expect(ExitCode.VALID, "notes.txt");
+
+        for (String content : List.of("", "garbage\n", "\u001f\u008b\7garbage and more")) {
+            Files.writeString(write("ci/" + name, ""), content, ISO_8859_1);
+            assertThat(outcomes("~ci")).as(content).containsExactly("valid", "refused");
+        }
+    }
+
+    @Test
+    void eachTestOfDucktapeIsOneHistory() throws IOException {
+        for (String test : List.of("results/1/", "results/2/")) {
+            write(test + "test_log.info", "[INFO  - 2027-01-15 08:00:03,000 - runner_client]: PASS\n");
+            write(test + "KafkaService-0-1/worker1/server.log", "[2027-01-15 07:59:58,000] INFO started\n");
+            write(test + "VerifiableProducer-0-2/worker2/verifiable_producer.stdout", PRODUCER);
+            write(test + "VerifiableProducer-0-2/worker2/verifiable_producer.stderr", "");
+            write(test + "kcat.json", test.contains("1") ? CONSUMER : CONSUMER.replace("2", "1"));
+        }
+
+        assertThat(outcomes("~results")).containsExactly("invalid", "unknown");
+        sunder("check ~results/1").expect(ExitCode.INVALID, "server.log");
+    }
+
+    @Test
+    void aListIsNotCheckedApartFromAHistory() throws IOException {
+        write("a.jsonl", VALID);
+        write("read", "2\n");
+
+        sunder("check ~a.jsonl --read-back ~read").expect(ExitCode.USAGE, "cannot be merged");
+    }
+
+    @Test
+    void jepsensOtherFilesAreNamed() throws IOException {
+        write("run/jepsen.log", "2027-01-15 08:00:00,000{GMT}\tINFO\t[main] jepsen.core: Running test\n");
+        write("run/test.jepsen", "JEPSEN\0\0\0\1");
+        write("run/history.txt", "1\t:invoke\t:send\t[[:send 1 1]]\n");
+        write("run/net-journal/0.fressian", "\u00efev");
+
+        for (String file : List.of("", "/jepsen.log", "/test.jepsen", "/history.txt", "/net-journal/0.fressian")) {
+            sunder("check ~run" + file).expect(ExitCode.USAGE, "needs the history.edn");
+        }
     }
 
     @Test

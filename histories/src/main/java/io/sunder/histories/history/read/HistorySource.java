@@ -179,7 +179,7 @@ public final class HistorySource {
         }
     }
 
-    private static Optional<String> oddity(String start) {
+    private Optional<String> oddity(String start) {
         if (start.isEmpty()) {
             return Optional.empty();
         }
@@ -187,7 +187,7 @@ public final class HistorySource {
                         .matcher(start)
                         .lookingAt()
                 ? Optional.of("has a zero in every other byte, as UTF-16 without a byte order mark; save it as UTF-8")
-                : PrefixedLines.oddity(start);
+                : JepsenFiles.refusal(name, start).or(() -> PrefixedLines.oddity(start));
     }
 
     /**

@@ -78,9 +78,12 @@ public final class BaselineCommand implements Runnable {
         private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
 
         private ExaminedRun examine() {
-            Path history = store.history(name);
-            CheckedHistory checked =
-                    HistoryCheck.examine(HistorySource.of(history).requiring(requirements.requirements()));
+            HistorySource source = HistoryInputs.only(InputFiles.of(Path.of(name), store).stream()
+                            .map(InputFiles.InputFile::input)
+                            .toList())
+                    .inFile();
+            Path history = source.file().orElseThrow();
+            CheckedHistory checked = HistoryCheck.examine(source.requiring(requirements.requirements()));
             String scenario = checked.history()
                     .header()
                     .map(HistoryHeader::run)

@@ -12,7 +12,9 @@ import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -22,11 +24,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Resolves the arguments of the commands that analyse histories. Each history and each run stands for itself. All logs
- * of other tools and all lists of values are imported together, as one history that comes last.
+ * of other tools and all lists of values are imported together, as one history that comes last; in ducktape's results,
+ * each test has such a history.
  */
 final class HistoryInputs {
     /** Describes the arguments of a command that needs one history. */
     static final String ONE = "A history file, a run, or anything else that 'sunder check' reads (default: latest).";
+
+    private static final int MAX_LISTED = 10;
 
     @Mixin
     StoreOption store = new StoreOption();
@@ -39,12 +44,12 @@ final class HistoryInputs {
 
     /** Returns the histories that the arguments name. An unreadable one throws only when its source is requested. */
     List<HistoryInput> resolve(List<String> arguments) {
-        return resolveFiles(files(arguments, true));
+        return resolveFiles(files(arguments));
     }
 
     /** Returns the only history that the arguments name, by default the latest run. Several are a usage error. */
     HistoryInput resolveOne(List<String> arguments) {
-        return oneOf(files(arguments.isEmpty() && lists.all().isEmpty() ? List.of("latest") : arguments, false));
+        return oneOf(files(arguments.isEmpty() && lists.all().isEmpty() ? List.of("latest") : arguments));
     }
 
     /** Like {@link #resolveOne}, for files that have been found. */
@@ -55,41 +60,54 @@ final class HistoryInputs {
                 throw source.error(0, "is neither a history nor a log"); // a device may never end
             }
         }
-        List<HistoryInput> inputs = resolveFiles(files);
+        return only(resolveFiles(files));
+    }
+
+    /** Returns the one history of a list. Several are a usage error. */
+    static HistoryInput only(List<HistoryInput> inputs) {
         if (inputs.size() > 1) {
-            throw new UsageException("there are " + inputs.size() + " histories; name one of them: "
-                    + inputs.stream()
-                            .map(input -> input.arguments().orElse("-"))
-                            .collect(Collectors.joining(", ")));
+            throw new UsageException(
+                    "there are " + inputs.size() + " histories; name one of them, or the latest run of a"
+                            + " directory as DIRECTORY/latest: "
+                            + inputs.stream()
+                                    .limit(MAX_LISTED)
+                                    .map(input -> input.arguments().orElse("-"))
+                                    .collect(Collectors.joining(", "))
+                            + (inputs.size() > MAX_LISTED ? ", ..." : ""));
         }
         return inputs.get(0);
     }
 
-    private List<InputFile> files(List<String> arguments, boolean everyRun) {
+    private List<InputFile> files(List<String> arguments) {
         lists.validate(arguments.stream().map(Path::of));
         return arguments.stream()
-                .flatMap(argument -> InputFiles.of(Path.of(argument), store, everyRun).stream())
+                .flatMap(argument -> InputFiles.of(Path.of(argument), store).stream())
                 .toList();
     }
 
     private List<HistoryInput> resolveFiles(List<InputFile> files) {
         boolean merges = !lists.all().isEmpty() || files.stream().anyMatch(file -> file.kind() == FileKind.LOG);
-        List<HistoryInput> logs = new ArrayList<>();
+        Map<Optional<Path>, List<HistoryInput>> logs = new LinkedHashMap<>();
         List<HistoryInput> inputs = new ArrayList<>();
         for (InputFile file : files) {
             if (file.kind() == FileKind.CSV) {
-                inputs.add(imported(List.of(file.input()), new ValueListOptions()));
+                inputs.add(imported(List.of(file.input()), new ValueListOptions(), Optional.empty()));
             } else if (merges && file.kind() != FileKind.HISTORY) {
                 // A file of unknown kind may be a damaged log, so the other logs must not be checked without it.
-                logs.add(file.input());
+                logs.computeIfAbsent(file.test(), test -> new ArrayList<>()).add(file.input());
             } else {
                 HistoryInput input = file.input().requiring(requirements.requirements());
                 inputs.add(file.kind() == FileKind.UNKNOWN ? refusingOtherLogs(input) : input);
             }
         }
-        if (merges) {
-            inputs.add(imported(logs, lists));
+        if (!lists.all().isEmpty() && (!inputs.isEmpty() || logs.size() > 1)) {
+            throw new UsageException(
+                    "a list cannot be merged with a history, or with the logs of several tests; give it"
+                            + " only with the logs of one test, or record the read in the history as read-complete");
+        } else if (merges && logs.isEmpty()) {
+            inputs.add(imported(List.of(), lists, Optional.empty()));
         }
+        logs.forEach((test, ofTest) -> inputs.add(imported(ofTest, lists, test)));
         return inputs;
     }
 
@@ -103,7 +121,7 @@ final class HistoryInputs {
     }
 
     /** Logs do not show their settings, so {@code --contract} states them as it does for {@code sunder import}. */
-    private HistoryInput imported(List<HistoryInput> logs, ValueListOptions values) {
+    private HistoryInput imported(List<HistoryInput> logs, ValueListOptions values, Optional<Path> test) {
         ObjectNode contract = requirements.contractFields();
         Requirements required = requirements.withoutSettings();
         boolean streamed = values.all().stream()
@@ -124,7 +142,7 @@ final class HistoryInputs {
             Path file = RunException.wrapIo("the import cannot be written", InputFiles::temporaryDirectory)
                     .resolve("imported.jsonl.zst");
             ImportCommand.write(sources, contract, file);
-            String name = "import of " + origin.getFileName()
+            String name = "import of " + test.orElse(origin.getFileName())
                     + (sources.count() > 1 ? " (" + sources.count() + " files)" : "");
             return HistorySource.of(file).named(name, name).requiring(required);
         };

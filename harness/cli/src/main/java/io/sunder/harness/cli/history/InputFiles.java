@@ -10,23 +10,20 @@ import io.sunder.histories.convert.FileKind;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.history.read.HistorySource;
-import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Printable;
 import java.io.BufferedInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
 import org.apache.commons.io.input.CloseShieldInputStream;
@@ -36,18 +33,14 @@ import org.apache.commons.io.input.CloseShieldInputStream;
  * A path may continue into an archive, as in {@code nightly.zip/stale-az/20270105T061500.000Z}.
  */
 final class InputFiles {
-    /** The names of a run's history, by precedence. */
-    private static final List<String> HISTORIES =
-            List.of("history.jsonl.zst", "history.jsonl.gz", "history.jsonl", "history.edn", "history.edn.gz");
+    private static final int MAX_LISTED = 20;
 
-    /** The files that mark a run even if its history is missing, as it is if the cluster did not start. */
-    private static final List<String> OTHER_RUN_FILES = List.of("sunder.log", TraceFile.NAME);
-
-    /** The logs of Sunder and Jepsen. The other files in their directories are products of the run. */
-    private static final List<String> RUN_LOGS = List.of("sunder.log", "jepsen.log", "results.edn");
-
-    /** A file that was found. It is a {@link HistoryInput} by itself only if it is a history. */
-    record InputFile(FileKind kind, HistoryInput input) {}
+    /**
+     * A file that was found. It is a {@link HistoryInput} by itself only if it is a history.
+     *
+     * @param test the directory of the ducktape test that wrote it; only the logs of one test belong together
+     */
+    record InputFile(FileKind kind, HistoryInput input, Optional<Path> test) {}
 
     private final List<InputFile> found = new ArrayList<>();
     private Path origin;
@@ -58,30 +51,26 @@ final class InputFiles {
         origin = argument;
     }
 
-    /**
-     * Returns at least one file. If the argument cannot be read, the source of that file throws the error.
-     *
-     * @param everyRun whether a directory without a link to its latest run stands for all its runs, or for the newest
-     */
-    static List<InputFile> of(Path argument, StoreOption store, boolean everyRun) {
+    /** Returns at least one file. If the argument cannot be read, the source of that file throws the error. */
+    static List<InputFile> of(Path argument, StoreOption store) {
         InputFiles files = new InputFiles(argument);
         try {
-            files.add(argument, store, everyRun);
+            files.add(argument, store);
         } catch (IOException | UncheckedIOException e) {
             String reason = IoReason.of(
                     e instanceof UncheckedIOException io ? Objects.requireNonNull(io.getCause()) : (IOException) e);
             files.found.clear();
-            files.refuse(argument, "cannot be read: " + Printable.line(reason));
+            files.refuse(argument, "cannot be read: " + Printable.line(reason), Optional.empty());
         }
         return files.found;
     }
 
-    private void refuse(Path file, String reason) {
+    private void refuse(Path file, String reason, Optional<Path> test) {
         Supplier<HistorySource> failure = () -> {
             throw new HistoryException(file, 0, reason);
         };
         found.add(new InputFile(
-                FileKind.UNKNOWN, new HistoryInput(file, List.of(file), Optional.empty(), failure, false)));
+                FileKind.UNKNOWN, new HistoryInput(file, List.of(file), Optional.empty(), failure, false), test));
     }
 
     /**
@@ -101,7 +90,7 @@ final class InputFiles {
             Path entry = directory.resolve(existing.relativize(argument));
             if (Files.isDirectory(entry)) {
                 try (Stream<Path> all = Files.walk(entry)) {
-                    List<Path> files = evidence(
+                    List<Path> files = DirectoryFiles.evidence(
                             entry, all.filter(Files::isRegularFile).sorted().toList());
                     if (files.size() != 1) {
                         throw new HistoryException(
@@ -143,14 +132,11 @@ final class InputFiles {
         return directory;
     }
 
-    private void add(Path argument, StoreOption store, boolean everyRun) throws IOException {
-        Path latest = store.history(argument.toString());
-        boolean collection = Files.isDirectory(argument)
-                && !Files.isSymbolicLink(argument.resolve("latest"))
-                && !latest.equals(RunDirectory.of(argument).history());
-        boolean several = Files.isDirectory(argument)
-                && historiesOf(RunDirectory.of(argument)).count() > 1;
-        Path file = (everyRun && collection) || several ? argument : latest;
+    private void add(Path argument, StoreOption store) throws IOException {
+        // The other files of a run are its products. Any other directory stands for all that it has.
+        RunDirectory run = RunDirectory.of(argument);
+        boolean searched = Files.isDirectory(argument) && !(Files.exists(run.log()) && Files.exists(run.history()));
+        Path file = searched ? argument : store.history(argument.toString());
         if (!file.equals(argument)) {
             boolean usual = store.directory.equals(new StoreOption().directory);
             String storeOption = usual ? "" : " --store " + NextCommands.word(store.directory);
@@ -174,10 +160,15 @@ final class InputFiles {
     }
 
     private void add(FileKind kind, HistorySource source, String words) {
+        add(kind, source, words, Optional.empty());
+    }
+
+    private void add(FileKind kind, HistorySource source, String words, Optional<Path> test) {
         Optional<String> arguments = Optional.of(words).filter(any -> !streamed);
         List<Path> files =
                 Stream.concat(Stream.of(origin), source.file().stream()).toList();
-        found.add(new InputFile(kind, new HistoryInput(origin, files, arguments, () -> source, temporary || streamed)));
+        found.add(new InputFile(
+                kind, new HistoryInput(origin, files, arguments, () -> source, temporary || streamed), test));
     }
 
     /** Buffers only the start of a stream, because a history can have any size. */
@@ -209,101 +200,49 @@ final class InputFiles {
     /** Adds the content of a directory, which the user knows as {@code shown}. In an archive, it may be one file. */
     private void addDirectory(Path directory, Path shown) throws IOException {
         Path root = directory.toRealPath();
-        List<Path> files;
-        try (Stream<Path> all = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
-            files = all.filter(Files::isRegularFile)
-                    .filter(file -> !isSecondName(file, root))
-                    .sorted()
-                    .toList();
-        } catch (UncheckedIOException e) {
-            throw Objects.requireNonNull(e.getCause());
-        }
-        List<Path> runs = histories(files);
-        List<Path> others = evidence(root, files);
-        List<Path> chosen = runs.isEmpty()
-                ? others
-                : Stream.concat(runs.stream(), besideRuns(others)).toList();
+        DirectoryFiles content = new DirectoryFiles(root);
+        list(content.unrecognized().stream().map(root::relativize).toList(), shown);
+        Map<Path, FileKind> chosen = content.chosen();
         if (chosen.isEmpty()) {
             throw new IOException("it contains no run, history or log");
         }
-        List<FileKind> kinds = chosen.stream()
-                .map(file -> runs.contains(file) ? FileKind.HISTORY : FileKind.of(() -> HistorySource.of(file)))
-                .toList();
-        boolean oneHistory = chosen.size() == 1 || kinds.stream().allMatch(FileKind.LOG::equals);
-        for (int i = 0; i < chosen.size(); i++) {
-            Path file = chosen.get(i);
+        boolean oneHistory = chosen.size() == 1
+                || (chosen.values().stream().allMatch(FileKind.LOG::equals)
+                        && chosen.keySet().stream()
+                                        .map(content::testOf)
+                                        .distinct()
+                                        .count()
+                                == 1);
+        chosen.forEach((file, kind) -> {
             Path path = shown.resolve(root.relativize(file));
-            if (kinds.get(i).isArchive()) {
-                refuse(path, "is an archive; it is read only if it is an argument of its own");
-                continue;
+            Optional<Path> test = content.testOf(file).map(real -> shown.resolve(root.relativize(real)));
+            if (kind.isArchive()) {
+                refuse(path, "is an archive; it is read only if it is an argument of its own", test);
+            } else if (kind == FileKind.UNKNOWN
+                    && file.toFile().length() == 0
+                    && FileKind.mayBeEvidence(HistorySource.of(file))) {
+                refuse(path, "is empty", test);
+            } else {
+                Path alone = content.isOnlyHistoryOfRun(file) ? path.resolveSibling("") : path;
+                Path named = oneHistory
+                        ? shown
+                        : test.filter(any -> kind == FileKind.LOG).orElse(alone);
+                String name = String.valueOf(oneHistory ? file.getFileName() : path);
+                add(kind, HistorySource.of(file).named(path.toString(), name), NextCommands.word(named), test);
             }
-            boolean isOnlyHistoryOfRun = runs.contains(file)
-                    && historiesOf(RunDirectory.of(file.resolveSibling(""))).count() == 1;
-            add(
-                    kinds.get(i),
-                    HistorySource.of(file)
-                            .named(path.toString(), String.valueOf(oneHistory ? file.getFileName() : path)),
-                    NextCommands.word(oneHistory ? shown : isOnlyHistoryOfRun ? path.resolveSibling("") : path));
+        });
+    }
+
+    private static void list(List<Path> unrecognized, Path directory) {
+        if (!unrecognized.isEmpty()) {
+            System.err.println("sunder: note: " + unrecognized.size() + " file(s) of "
+                    + Printable.line(directory.toString()) + " are not recognized, and are not checked:");
+            unrecognized.stream()
+                    .limit(MAX_LISTED)
+                    .forEach(file -> System.err.println("  " + Printable.line(file.toString())));
+            if (unrecognized.size() > MAX_LISTED) {
+                System.err.println("  and " + (unrecognized.size() - MAX_LISTED) + " more");
+            }
         }
-    }
-
-    /** Returns whether a link, such as {@code latest}, leads to a file that the directory has anyway. */
-    private static boolean isSecondName(Path file, Path root) {
-        Path real = Uncheck.get(file::toRealPath);
-        return !real.equals(file) && real.startsWith(root);
-    }
-
-    /** Returns the history of each run, even if it is missing. The fault-free twin of a run is a part of that run. */
-    private static List<Path> histories(List<Path> files) {
-        List<RunDirectory> runs = files.stream()
-                .filter(file -> isNamed(file, HISTORIES) || isNamed(file, OTHER_RUN_FILES))
-                .map(file -> file.resolveSibling(""))
-                .distinct()
-                .map(RunDirectory::of)
-                .toList();
-        return runs.stream()
-                .filter(run -> runs.stream().noneMatch(other -> run.path().startsWith(other.faultFree())))
-                .flatMap(InputFiles::historiesOf)
-                .toList();
-    }
-
-    /** A run that has its log has one history, perhaps with copies. Elsewhere, each file may be another history. */
-    private static Stream<Path> historiesOf(RunDirectory run) {
-        List<Path> present = HISTORIES.stream()
-                .map(run.path()::resolve)
-                .filter(Files::exists)
-                .toList();
-        boolean hasLog = RUN_LOGS.stream().map(run.path()::resolve).anyMatch(Files::exists);
-        return present.isEmpty() ? Stream.of(run.history()) : present.stream().limit(hasLog ? 1 : present.size());
-    }
-
-    /** Returns the recognizable histories, logs and archives that are not a part of a run. */
-    private static Stream<Path> besideRuns(List<Path> files) {
-        Set<Path> products = files.stream()
-                .filter(file -> isNamed(file, RUN_LOGS))
-                .map(file -> file.resolveSibling(""))
-                .collect(Collectors.toSet());
-        return files.stream()
-                .filter(file -> !isNamed(file, HISTORIES))
-                .filter(file ->
-                        Stream.iterate(file, Objects::nonNull, Path::getParent).noneMatch(products::contains))
-                .filter(file -> !file.toString().endsWith(".jar"))
-                .filter(file -> FileKind.of(() -> HistorySource.of(file)) != FileKind.UNKNOWN);
-    }
-
-    private static boolean isNamed(Path file, List<String> names) {
-        return names.contains(String.valueOf(file.getFileName()));
-    }
-
-    /** Omits hidden files, reports, and the traces of histories. Any other file could be damaged evidence. */
-    private static List<Path> evidence(Path root, List<Path> files) {
-        Set<Path> traces = files.stream()
-                .flatMap(file -> TraceFile.names(String.valueOf(file.getFileName())).stream()
-                        .map(file::resolveSibling))
-                .collect(Collectors.toSet());
-        return files.stream()
-                .filter(file -> !traces.contains(file))
-                .filter(file -> !root.relativize(file).toString().matches("(.*/)?\\..*|.*\\.html"))
-                .toList();
     }
 }

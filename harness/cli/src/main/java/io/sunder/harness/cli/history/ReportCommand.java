@@ -70,7 +70,7 @@ public final class ReportCommand implements Callable<Integer> {
         List<HistoryInput> logs = new ArrayList<>();
         for (String name : names) {
             Path path = Path.of(name);
-            List<InputFile> files = InputFiles.of(path, inputs.store, false);
+            List<InputFile> files = InputFiles.of(path, inputs.store);
             // A device may never end, so it is not copied.
             boolean isDevice = Path.of("/dev").equals(path.getParent()) && !path.endsWith("stdin");
             if (isDevice
@@ -86,7 +86,7 @@ public final class ReportCommand implements Callable<Integer> {
             if (!first || unknown.stream().allMatch(file -> BrokerLogs.isLog(file.inFile()))) {
                 logs.addAll(unknown);
             } else {
-                unknown.forEach(file -> evidence.add(new InputFile(FileKind.UNKNOWN, file)));
+                unknown.forEach(file -> evidence.add(new InputFile(FileKind.UNKNOWN, file, Optional.empty())));
             }
         }
         if (evidence.isEmpty() && inputs.lists.all().isEmpty() && !logs.isEmpty()) {
