@@ -38,7 +38,7 @@ abstract non-sealed class ClientLog extends ImportFormat {
 
     /** Returns whether an invalid line is missing evidence. Otherwise it is an error. */
     boolean skipsMalformedLines() {
-        return false;
+        return true;
     }
 
     /** Returns the name of a client in verdicts. Most logs have only one client, which is named after the file. */

@@ -66,10 +66,14 @@ final class ConsoleConsumer extends ClientLog {
                     .toList();
             Matcher first = FIRST.matcher(recordLines.get(0));
             String separator = Pattern.quote(first.matches() ? first.group(1) : "\t");
-            // Headers have no recognizable syntax, but a record without any prints NO_HEADERS.
+            // A record without headers prints NO_HEADERS. Otherwise they look like a key, unless a key follows them.
             Pattern noHeaders = Pattern.compile(separator + "NO_HEADERS(?:" + separator + "|$)");
             boolean headers = recordLines.stream()
                     .anyMatch(text -> noHeaders.matcher(text).find());
+            Pattern beforeKey = Pattern.compile("(?:(?:" + FIELD
+                    + "|(?:Delivery|Epoch):\\w+)SEP)++[\\w.-]+:.*?SEP.*?SEP".replace("SEP", separator));
+            headers |= recordLines.stream()
+                    .allMatch(text -> beforeKey.matcher(text).lookingAt());
             line = Pattern.compile("(?:(?:NO_TIMESTAMP|(?:CreateTime|LogAppendTime):(?<time>-?\\d+))(?:SEP|$))?"
                     .concat("(?:Partition:(?<partition>\\d+)(?:SEP|$))?(?:Offset:(?<offset>\\d+)(?:SEP|$))?")
                     .concat("(?:Delivery:(?:(?<delivery>\\d+)|NOT_PRESENT)(?:SEP|$))?(?:Epoch:\\w+(?:SEP|$))?")
@@ -87,9 +91,10 @@ final class ConsoleConsumer extends ClientLog {
             if (total.matches()) {
                 long logged = records;
                 records = 0;
-                return Entry.of(
-                        Entry.UNTIMED,
-                        sink -> sink.counted("consumed records", Long.parseLong(total.group(1)), logged));
+                return Entry.of(Entry.UNTIMED, sink -> {
+                    sink.counted("consumed records", Long.parseLong(total.group(1)), logged);
+                    polls.restart(sink); // the output of another run may follow
+                });
             }
             // After the first record, unknown text may be a part of a value.
             if (!isRecord(printed) && (!started || ToolNotices.matches(printed))) {

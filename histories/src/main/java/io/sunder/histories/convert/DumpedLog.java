@@ -2,6 +2,7 @@ package io.sunder.histories.convert;
 
 import io.sunder.histories.convert.merge.ImportNotes;
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.event.MissingEvidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,7 @@ final class DumpedLog extends ClientLog {
             Pattern.compile("Dumping .*(?:\\d{20}\\.(?!log$)[\\w.]+|checkpoint|metadata)");
     private static final Pattern ABANDONED_DIRECTORY =
             Pattern.compile("Dumping .*-\\d+\\.\\w+-(?:delete|stray)[/\\\\][^/\\\\]*");
+    private static final Pattern PART_OF_DUMP = Pattern.compile("(?i)offset: |size: |isvalid|\\d\\.log");
     private static final Pattern PART_OF_BATCH = Pattern.compile("lastOffset: \\d+ count: ");
 
     /**
@@ -48,6 +50,12 @@ final class DumpedLog extends ClientLog {
                         .anyMatch(line -> DumpedSegment.START.matcher(line).matches()
                                 || OTHER_FILE.matcher(line).matches());
         return hasHeader || lines.stream().anyMatch(BatchLine::matches);
+    }
+
+    /** The lines that follow a lost heading or batch would be attributed to the wrong one. */
+    @Override
+    boolean skipsMalformedLines() {
+        return false;
     }
 
     @Override
@@ -107,6 +115,11 @@ final class DumpedLog extends ClientLog {
                         + "'");
             } else if (segment.isEmpty() || !segment.get().read(text)) {
                 if (segment.isPresent() && !DumpedSegment.isRemark(text) && !ToolNotices.matches(line)) {
+                    if (!PART_OF_DUMP.matcher(text).find()) {
+                        MissingEvidence odd = MissingEvidence.of(
+                                "a part of a dump", "the line '" + ImportNotes.excerpt(text) + "' is not understood");
+                        return Entry.of(Entry.UNTIMED, sink -> sink.missing(odd));
+                    }
                     throw new MalformedEventException("is not a kafka-dump-log line: expected a batch with baseOffset,"
                             + " or a record, after a line '" + DUMPING + "...'; found '" + ImportNotes.excerpt(text)
                             + "'");

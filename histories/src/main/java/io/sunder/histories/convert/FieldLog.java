@@ -78,11 +78,6 @@ final class FieldLog extends ClientLog {
     }
 
     @Override
-    boolean skipsMalformedLines() {
-        return true;
-    }
-
-    @Override
     Reader reader(List<String> firstLines) {
         return new Records(new LineFields(layout, file, firstLines));
     }

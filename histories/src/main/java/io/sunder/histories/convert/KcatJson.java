@@ -43,7 +43,7 @@ final class KcatJson extends ClientLog {
     @Override
     Reader reader(List<String> firstLines) {
         PollGrouper polls = new PollGrouper(name());
-        return new KcatNotices(name(), line -> {
+        return new KcatNotices(name(), polls, line -> {
             if (!isRecord(line)) {
                 throw new MalformedEventException(
                         "is not a kcat record: topic, partition, offset or payload is missing");

@@ -1,6 +1,7 @@
 package io.sunder.histories.convert;
 
 import io.sunder.histories.convert.ClientLog.Entry;
+import io.sunder.histories.convert.ClientLog.PollGrouper;
 import io.sunder.histories.convert.merge.ImportListener;
 import io.sunder.histories.history.event.MissingEvidence;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Separates kcat's notices from its records, and reads its rebalances and end offsets. Notices go to standard error at
+ * Separates kcat's notices from its records, and reads its rebalances, end offsets and exits. Notices go to standard error at
  * once. Records go to standard output, which is written in blocks unless kcat has the option {@code -u}. A notice at
  * the end of a block may therefore split a record, and precede records that were read before it.
  */
@@ -38,18 +39,25 @@ final class KcatNotices implements ClientLog.Reader {
     private static final int MAX_BLOCK_BYTES = 1 << 14;
 
     private final String consumer;
+    private final PollGrouper polls;
     private final Function<JsonLine, Optional<Entry>> records;
     private final Map<String, Long> lastOffsets = new HashMap<>();
     /** By partition, for each assignment that may have been printed early, the output that it cannot have followed. */
     private final Map<String, Deque<Long>> earlyAssignments = new HashMap<>();
 
+    /** For each exit whose next run has not begun yet, the output by which its own records have ended. */
+    private final Deque<Long> exits = new ArrayDeque<>();
+
+    private final Map<String, Long> endOffsets = new HashMap<>();
+    private boolean inGroup;
     private long outputBytes;
     private boolean atEndOfBlock = true;
     private String startOfRecord = "";
 
     /** Creates a reader for one file; {@code records} returns the entry of a line of JSON. */
-    KcatNotices(String consumer, Function<JsonLine, Optional<Entry>> records) {
+    KcatNotices(String consumer, PollGrouper polls, Function<JsonLine, Optional<Entry>> records) {
         this.consumer = consumer;
+        this.polls = polls;
         this.records = records;
     }
 
@@ -86,7 +94,13 @@ final class KcatNotices implements ClientLog.Reader {
     private Consumer<ImportListener> notice(String text) {
         Matcher end = END_OFFSET.matcher(text);
         if (end.matches()) {
-            return sink -> sink.endOffset(end.group(1) + "-" + end.group(2), Long.parseLong(end.group(3)));
+            String partition = end.group(1) + "-" + end.group(2);
+            long endOffset = Long.parseLong(end.group(3));
+            endOffsets.put(partition, endOffset);
+            if (text.endsWith(": exiting") && !inGroup) { // the next member of a group has its own assignment
+                exits.add(outputBytes + MAX_BLOCK_BYTES);
+            }
+            return sink -> sink.endOffset(partition, endOffset);
         }
         Matcher rebalance = REBALANCE.matcher(text);
         List<String> partitions = !rebalance.matches()
@@ -101,6 +115,7 @@ final class KcatNotices implements ClientLog.Reader {
         } else if (rebalance.group(1).equals("revoke")) {
             return sink -> sink.revoked(consumer, partitions, text.contains(", assignment lost,"));
         }
+        inGroup = true;
         for (String partition : atEndOfBlock ? partitions : List.<String>of()) {
             earlyAssignments
                     .computeIfAbsent(partition, name -> new ArrayDeque<>())
@@ -109,11 +124,27 @@ final class KcatNotices implements ClientLog.Reader {
         return sink -> sink.assigned(consumer, partitions);
     }
 
+    /** After an exit, the buffered records of the same run may follow. They continue up to its end offsets. */
+    private boolean startsNextRun(String partition, long offset) {
+        if (exits.isEmpty()) {
+            return false;
+        }
+        Long last = lastOffsets.get(partition);
+        long endOffset = endOffsets.getOrDefault(partition, Long.MAX_VALUE);
+        return exits.element() < outputBytes || (last != null && (offset <= last || offset >= endOffset));
+    }
+
     /** Repeats an early assignment where the position moves. A skip may be a marker, so it does not use one up. */
     private Optional<Entry> record(JsonLine line) {
         Optional<Entry> read = records.apply(line);
         String partition = line.topicPartition();
         long offset = line.number("offset");
+        if (startsNextRun(partition, offset)) {
+            exits.remove();
+            lastOffsets.clear();
+            Consumer<ImportListener> restart = polls::restart;
+            read = read.map(entry -> new Entry(entry.nanos(), entry.reader(), restart.andThen(entry.report())));
+        }
         Long last = lastOffsets.put(partition, offset);
         Deque<Long> early = earlyAssignments.getOrDefault(partition, new ArrayDeque<>(0));
         early.removeIf(limit -> limit < outputBytes);

@@ -129,7 +129,7 @@ final class MergedLogs {
         }
         writer.row(header(contractOverrides));
         List<Long> firstSends = invokeUnloggedSends();
-        merge(firstSends);
+        merge(firstSends, contractOverrides);
         endOffsets();
         index.dumps().forEach(dumps -> DumpEvents.write(dumps, index, out));
         readBack();
@@ -246,10 +246,13 @@ final class MergedLogs {
         return firstSends;
     }
 
-    private void merge(List<Long> firstSends) {
+    private void merge(List<Long> firstSends, ObjectNode contractOverrides) {
         PriorityQueue<Merged> waiting =
                 new PriorityQueue<>(Comparator.comparingLong(Merged::nanos).thenComparingInt(Merged::position));
         ValueCounts listed = new ValueCounts();
+        String assignment = contractOverrides
+                .path("assignment")
+                .asString(index.contractFields().path("assignment").asString("assign"));
         for (int i = 0; i < logs.size(); i++) {
             ParsedLog log = logs.get(i);
             if (!isMerged(log)) {
@@ -265,6 +268,9 @@ final class MergedLogs {
                     events.polling(consumer);
                     events.polled(consumer);
                 }
+            }
+            if (log.format() instanceof KcatJson && assignment.equals("assign")) {
+                events.startAnywhere();
             }
             long earliestNanos =
                     newestRecordNanos.size() > 1 ? newestRecordNanos.getOrDefault(log, Entry.UNTIMED) : Entry.UNTIMED;

@@ -67,22 +67,22 @@ final class ParsedLog {
             Optional<Entry> entry = reader.read(text);
             if (entry.isEmpty()) {
                 skippedLines++;
-                if (firstDamagedLine == 0 && ClientLog.isDamaged(text)) {
-                    firstDamagedLine = lines.number();
+                if (ClientLog.isDamaged(text)) {
+                    firstDamagedLine = firstDamagedLine == 0 ? lines.number() : firstDamagedLine;
+                    return Entry.of(Entry.UNTIMED, ImportListener::gap);
                 }
             }
             return entry;
         } catch (MalformedEventException | NumberFormatException e) {
-            if (format.skipsMalformedLines()) {
-                if (malformedLines++ == 0) {
-                    firstMalformedLine = "line " + lines.number() + " " + e.getMessage();
-                }
-            } else if (lines.isTerminated()) {
-                throw e;
-            } else {
+            if (!lines.isTerminated() && (calls.hasRecords() || !format.skipsMalformedLines())) {
                 lastLineIsCut = true;
+                return Optional.empty();
+            } else if (!format.skipsMalformedLines()) {
+                throw e;
+            } else if (malformedLines++ == 0) {
+                firstMalformedLine = "line " + lines.number() + " " + reason(e);
             }
-            return Optional.empty();
+            return Entry.of(Entry.UNTIMED, ImportListener::gap);
         }
     }
 
@@ -115,11 +115,13 @@ final class ParsedLog {
     }
 
     private HistoryException error(long line, RuntimeException e) {
-        return source.error(
-                line,
-                e instanceof NumberFormatException
-                        ? "has a number that is too long (" + e.getMessage() + ")"
-                        : String.valueOf(e.getMessage()));
+        return source.error(line, reason(e));
+    }
+
+    private static String reason(RuntimeException e) {
+        return e instanceof NumberFormatException
+                ? "has a number that is too long (" + e.getMessage() + ")"
+                : String.valueOf(e.getMessage());
     }
 
     HistorySource source() {

@@ -67,10 +67,10 @@ class ConsumerLogsTest {
     }
 
     @Test
-    void aNumberMayBeTooLong() {
+    void aNumberMayBeTooLong() throws IOException {
         String text = "Partition:0\tOffset:7\ta\nPartition:0\tOffset:99999999999999999999\tb\n";
-        HistoryException thrown = assertThrows(HistoryException.class, () -> ImportedLogs.of(folder, "x", text));
-        assertTrue(thrown.getMessage().contains("line 2: has a number that is too long"), thrown::getMessage);
+        String events = ImportedLogs.of(folder, "x", text).events().toString();
+        assertTrue(events.contains("line 2 has a number that is too long"), events);
     }
 
     @Test
@@ -91,7 +91,7 @@ class ConsumerLogsTest {
         ImportedLogs found = ImportedLogs.of(folder, "x", kcat(0, "\"5\"") + kcat(1, "null") + kcat(2, "null"));
         assertEquals(
                 "0 ok poll [[\"poll\",{\"t-0\":[[0,5],[1,\"null@1\"],[2,\"null@2\"]]}]]",
-                found.events().get(1));
+                found.events().get(3));
         assertEquals("assign", found.contractField("assignment"));
         assertFalse(found.hasSends());
     }
@@ -101,7 +101,7 @@ class ConsumerLogsTest {
         HistorySource piped = HistorySource.standardInput(
                 new ByteArrayInputStream(kcat(0, "\"5\"").getBytes(StandardCharsets.UTF_8)));
         assertEquals(
-                2,
+                4,
                 ImportedLogs.of(new HistoryImport.Sources(List.of(piped)))
                         .events()
                         .size());

@@ -79,11 +79,25 @@ class ImportFormatsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> whatCannotStandInAFileIsAnErrorThatNamesItsLine() {
+    Stream<DynamicTest> aMalformedLineIsMissingEvidenceOrAnErrorWithItsNumber() {
         return detectedFormats()
+                .filter(format -> !(format instanceof SavedHistory)) // see ForeignEventsTest
                 .map(format -> DynamicTest.dynamicTest(format.name(), () -> {
                     String good = EXAMPLES.get(format.name()).get(0);
                     ImportedLogs.of(folder, "good", good);
+                    if (format instanceof ClientLog log && log.skipsMalformedLines()) {
+                        String events = ImportedLogs.of(
+                                        folder,
+                                        "bad",
+                                        good + EXAMPLES.get(format.name()).get(1))
+                                .events()
+                                .toString();
+                        assertTrue(
+                                events.contains(
+                                        "\"why\":\"line " + (good.lines().count() + 1) + " "),
+                                events);
+                        return;
+                    }
                     HistoryException thrown = assertThrows(
                             HistoryException.class,
                             () -> ImportedLogs.of(

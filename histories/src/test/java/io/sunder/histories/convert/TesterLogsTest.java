@@ -205,8 +205,9 @@ class TesterLogsTest {
                 List.of(
                         "the tool itself reported a problem, so the history cannot be valid: workload.log: violation seen twice"),
                 found.notes());
-        HistoryException thrown = assertThrows(
-                HistoryException.class, () -> ImportedLogs.of(folder, "workload.log", log + "3\t1\ttx\t7\n"));
-        assertTrue(thrown.getMessage().contains("line 16: belongs to the workload tx_single"), thrown::getMessage);
+        String events = ImportedLogs.of(folder, "workload.log", log + "3\t1\ttx\t7\n")
+                .events()
+                .toString();
+        assertTrue(events.contains("line 16 belongs to the workload tx_single"), events);
     }
 }

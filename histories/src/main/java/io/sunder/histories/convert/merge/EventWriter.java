@@ -37,6 +37,7 @@ public final class EventWriter implements ImportListener {
     private final Map<Integer, Deque<Long>> idle = new HashMap<>();
     private final ValueSets started = new ValueSets();
     private long nextSend;
+    private boolean startsAnywhere;
 
     /** A send that has been invoked but not completed. */
     private record Open(int producer, long process, String partition, String value) {}
@@ -162,6 +163,17 @@ public final class EventWriter implements ImportListener {
     }
 
     @Override
+    public void gap() {
+        readers.values().forEach(ConsumerEvents::end);
+        out.gap();
+    }
+
+    /** Declares that the log's consumers are in no group, and may have started at any offset. */
+    public void startAnywhere() {
+        startsAnywhere = true;
+    }
+
+    @Override
     public void restarted(String consumer) {
         ConsumerEvents before = readers.remove(consumer);
         if (before != null) {
@@ -242,6 +254,10 @@ public final class EventWriter implements ImportListener {
         ConsumerEvents(String name) {
             this.name = name;
             this.process = out.newProcess(name);
+            if (startsAnywhere) {
+                // A reader without any assignment would count as having covered the log from its start.
+                invokeAndComplete("assign", ImportedEvents.strings(List.of()), Map.of());
+            }
         }
 
         void poll() {

@@ -101,6 +101,9 @@ public interface ImportListener {
     /** Reports something that the reader has skipped, cut or guessed, and that could have shown an anomaly. */
     default void missing(MissingEvidence missing) {}
 
+    /** Reports that a line at this point cannot be read, so that any send or read may be absent. */
+    default void gap() {}
+
     /** Compares the number of some items that a tool has reported with the number that its log has. */
     default void counted(String items, long reported, long logged) {
         if (logged < reported) {

@@ -98,6 +98,11 @@ public final class ImportedEvents {
                 .append(",\"process\":");
     }
 
+    /** Skips an index, from which the checkers know that an event is missing. */
+    void gap() {
+        index++;
+    }
+
     /** Writes an existing event with the next index. */
     public void copy(ObjectNode event) {
         advanceTo(event.path("time").asLong(0));

@@ -281,6 +281,11 @@ public final class PackedCalls implements ImportListener {
     }
 
     @Override
+    public void gap() {
+        rare(ImportListener::gap);
+    }
+
+    @Override
     public void restarted(String consumer) {
         rare(to -> to.restarted(consumer));
     }
