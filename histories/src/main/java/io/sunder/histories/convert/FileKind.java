@@ -59,8 +59,8 @@ public enum FileKind {
     }
 
     /**
-     * Returns whether a file of {@link #UNKNOWN} kind may be a history or a client's log that is damaged: it has the name
-     * of a history, cannot be opened, or is text that mentions a record or an event.
+     * Returns whether a file of {@link #UNKNOWN} kind may be a history or a client's log that is damaged: it has the
+     * name of a history, cannot be opened, or is text that mentions a record or an event.
      */
     public static boolean mayBeEvidence(HistorySource source) {
         try {

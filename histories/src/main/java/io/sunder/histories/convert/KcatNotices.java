@@ -17,9 +17,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Separates kcat's notices from its records, and reads its rebalances, end offsets and exits. Notices go to standard error at
- * once. Records go to standard output, which is written in blocks unless kcat has the option {@code -u}. A notice at
- * the end of a block may therefore split a record, and precede records that were read before it.
+ * Separates kcat's notices from its records, and reads its rebalances, end offsets and exits. Notices go to standard
+ * error at once. Records go to standard output, which is written in blocks unless kcat has the option {@code -u}. A
+ * notice at the end of a block may therefore split a record, and precede records that were read before it.
  */
 final class KcatNotices implements ClientLog.Reader {
     static final Pattern END_OFFSET = Pattern.compile("% Reached end of topic (\\S+) \\[(\\d+)] at offset (\\d+).*");

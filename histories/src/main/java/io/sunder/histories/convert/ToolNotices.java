@@ -10,8 +10,8 @@ final class ToolNotices {
     static final String EXCEPTION = "(?:org\\.apache\\.kafka|java)\\.[\\w.$]+(?:Exception|Error)(?::.*)?";
 
     /**
-     * The JVM's warnings about native access, {@code sun.misc.Unsafe}, reflection, agents and modules. It prints them at
-     * the first use, such as when a tool reaches a compressed batch.
+     * The JVM's warnings about native access, {@code sun.misc.Unsafe}, reflection, agents and modules. It prints them
+     * at the first use, such as when a tool reaches a compressed batch.
      */
     private static final String JVM_WARNING = String.join(
             "|",

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts a map that Clojure has printed to a line of JSON, byte by byte. The printer writes more than EDN allows, such
- * as {@code :50ms} and {@code #object[Foo 0x1f "x"]}, which is why no library reads it.
+ * Converts a map that Clojure has printed to a line of JSON, byte by byte. The printer writes more than EDN allows,
+ * such as {@code :50ms} and {@code #object[Foo 0x1f "x"]}, which is why no library reads it.
  *
  * <p>Lists and sets become arrays, a tagged value becomes {@code {"#tag":value}}, and a key becomes its text. Whatever
  * else JSON lacks becomes a string: keywords without their colon, symbols, characters, ratios and regular expressions.

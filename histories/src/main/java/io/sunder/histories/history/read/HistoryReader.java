@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Streams a history of any size to a visitor in constant memory. An incomplete last line without a newline, as left by
- * a killed recorder, is missing evidence. So is an invalid or inconsistent event of Jepsen; any other causes a
- * {@code HistoryException}. Blank lines are skipped. A background thread parses ahead; the visitor is called on the caller's thread.
+ * a killed recorder, is missing evidence. So is an invalid or inconsistent event of Jepsen; any other causes a {@code
+ * HistoryException}. Blank lines are skipped. A background thread parses ahead; the visitor is called on the caller's
+ * thread.
  */
 public final class HistoryReader {
     private static final int BATCHES_AHEAD = 3;

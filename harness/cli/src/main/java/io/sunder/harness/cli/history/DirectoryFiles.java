@@ -26,7 +26,9 @@ final class DirectoryFiles {
     private static final List<String> HISTORIES =
             List.of("history.jsonl.zst", "history.jsonl.gz", "history.jsonl", "history.edn", "history.edn.gz");
 
-    /** Jepsen's other forms of a history. They cannot be read, but stand for a run that lacks its {@code history.edn}. */
+    /**
+     * Jepsen's other forms of a history. They cannot be read, but stand for a run that lacks its {@code history.edn}.
+     */
     private static final List<String> JEPSEN_HISTORIES = List.of("test.jepsen", "test.fressian");
 
     /**
