@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 /**
  * A regular expression that is searched in very many lines, most of which do not match. Its quoted parts,
  * {@code \Q...\E}, are its keywords: <b>every match must contain one of them</b>. A line without a keyword is rejected
- * with {@link String#contains}, which is many times faster than an alternation. Without quoted parts, every line is searched.
+ * with {@link String#contains}, which is many times faster than an alternation. Without quoted parts, every line
+ * is searched.
  */
 public final class LinePattern {
     private static final Pattern QUOTED = Pattern.compile("\\\\Q(.+?)\\\\E");

@@ -331,7 +331,7 @@ class BrokerLogsTest {
                 logs.stream().map(HistorySource::of).toList(),
                 folder.resolve("report.html")));
 
-        assertThat(page).contains("data-tone=\"valid\"", "truncated 25 \u2192 20 at 7.5");
+        assertThat(page).contains("data-tone=\"unknown\"", "truncated 25 \u2192 20 at 7.5");
         JsonNode data = data(page);
         JsonNode partition = data.at("/partitions/0");
         assertThat(data.get("from").asDouble()).isLessThanOrEqualTo(-2_000);
