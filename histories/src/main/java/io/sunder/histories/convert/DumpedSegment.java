@@ -208,7 +208,8 @@ final class DumpedSegment {
     /** A key that is not printed exactly counts as unknown, because different keys may look the same. */
     private DumpedRecord content(Matcher line, long offset, LogBatch in) {
         String key = line.group("key");
-        String payload = line.group("payload");
+        String printed = line.group("payload");
+        String payload = printed == null ? null : withoutPadding(printed, line.group("size"));
         boolean tombstone = line.group("size").equals("-1");
         boolean keyMayContinue =
                 key != null && payload == null && (!tombstone || isInexact(key, line.group("keySize")));
@@ -225,6 +226,19 @@ final class DumpedSegment {
                 Objects.requireNonNullElse(payload, key),
                 payloadMayContinue ? Content.BINARY : Content.PAYLOAD,
                 recordKey);
+    }
+
+    /** A terminal pads the lines that are copied from it. Spaces beyond the value's size are not a part of it. */
+    private static String withoutPadding(String printed, String size) {
+        if (!printed.endsWith(" ")) {
+            return printed;
+        }
+        long surplus = printed.getBytes(StandardCharsets.UTF_8).length - Long.parseLong(size);
+        int end = printed.length();
+        for (; surplus > 0 && end > 0 && printed.charAt(end - 1) == ' '; surplus--) {
+            end--;
+        }
+        return printed.substring(0, end);
     }
 
     private static boolean isInexact(String printed, String size) {

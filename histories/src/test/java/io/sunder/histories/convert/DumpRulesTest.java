@@ -159,6 +159,15 @@ class DumpRulesTest {
         }
     }
 
+    @Test
+    void spacesBeyondTheSizeOfAValueAreNoPartOfIt() throws IOException {
+        String clean = dump().record(0, "a").record(1, "b ").toString();
+        String padded = clean.replaceAll("(?m)(payload: .*)$", "$1   ");
+        assertEquals("valid", new ImportRun(folder, clean, padded).result());
+        String other = dump().record(0, "a ").record(1, "b ").toString();
+        assertEquals("invalid, 1 replica-divergence", new ImportRun(folder, other, padded).result());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
