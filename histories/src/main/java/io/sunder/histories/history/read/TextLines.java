@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Reads the lines of any text file. A line ends with LF or CRLF, and a byte order mark at its start is skipped, because
- * files are often joined. See {@link Utf8Text} for the decoding. All failures are {@link HistoryException}s.
+ * Reads the lines of any text file. A line ends with LF or CRLF, or with CR if the file's start has no LF. A byte order
+ * mark at the start of a line is skipped, because files are often joined. See {@link Utf8Text} for the decoding. All
+ * failures are {@link HistoryException}s.
  */
 public final class TextLines implements AutoCloseable {
     /** The limit for a line of a log or a list. */
@@ -24,6 +26,7 @@ public final class TextLines implements AutoCloseable {
     private final Content content;
     private final int maxLineBytes;
     private final boolean cutsLongLines;
+    private final byte lineEnd;
 
     private byte[] buffer = new byte[INITIAL_BUFFER_BYTES];
     /** The current line is in the buffer from {@code start} to {@code end}, and its line ending up to {@code next}. */
@@ -41,6 +44,8 @@ public final class TextLines implements AutoCloseable {
         this.content = content;
         this.maxLineBytes = maxLineBytes;
         this.cutsLongLines = cutsLongLines;
+        String first = new String(content.bytes().peek(INITIAL_BUFFER_BYTES), StandardCharsets.ISO_8859_1);
+        this.lineEnd = (byte) (first.indexOf('\n') < 0 && first.indexOf('\r') >= 0 ? '\r' : '\n');
     }
 
     /** Opens the {@linkplain HistorySource#content content} of a log or a list. A line over 1 MiB is an error. */
@@ -94,7 +99,7 @@ public final class TextLines implements AutoCloseable {
 
     private int newline(int from) {
         int at = from;
-        while (at < limit && buffer[at] != '\n') {
+        while (at < limit && buffer[at] != lineEnd) {
             at++;
         }
         return at;

@@ -96,6 +96,12 @@ class TextLinesTest {
     }
 
     @Test
+    void aCarriageReturnEndsLinesOnlyInAFileWithoutLineFeeds() {
+        assertThat(lines("a\rb\r")).containsExactly("a", "b");
+        assertThat(lines("a\rb\nc\n")).containsExactly("a\rb", "c");
+    }
+
+    @Test
     void joinedFilesLoseTheirMarks() {
         assertThat(lines("\uFEFFa\r\n\uFEFFb\r\n")).containsExactly("a", "b");
     }
