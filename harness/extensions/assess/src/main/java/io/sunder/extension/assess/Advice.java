@@ -1,6 +1,5 @@
 package io.sunder.extension.assess;
 
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,7 +37,7 @@ record Advice(Harm harm, FailureRun before, List<Remedy> remedies, FailureRun af
                 .anyMatch(other -> other.compareTo(harm) < 0 && other.isIn(after) && !other.isIn(before));
         boolean lucky =
                 harm == Harm.LOSS && after.damage().filter(Damage::wasLucky).isPresent();
-        return after.result().status() == Status.VALID && !harm.isIn(after) && !worse && !lucky;
+        return after.passesIfNotRequired() && !harm.isIn(after) && !worse && !lucky;
     }
 
     /** Returns whether other settings have prevented a loss. A change of the release alone is not one of settings. */

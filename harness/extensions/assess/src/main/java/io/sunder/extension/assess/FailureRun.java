@@ -72,6 +72,11 @@ record FailureRun(FailureScenario scenario, Path file, RunSummary result, Option
         return Decision.of(items(true)).result() == Result.PASSED;
     }
 
+    /** Returns whether it was tried, and broke no guarantee except by a known bug of Kafka that loses nothing. */
+    boolean passesIfNotRequired() {
+        return Decision.of(items(false)).result() == Result.PASSED;
+    }
+
     /** Says why it was not survived; empty if it was. */
     Optional<String> problem() {
         if (isSurvived()) {
