@@ -1,8 +1,8 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.check.finding.CheckResult;
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.PartitionEvidence;
 import io.sunder.histories.check.rule.PartitionRules;

@@ -1,7 +1,7 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.position.TrackedConsumer;
 import io.sunder.histories.check.timeline.EventIndex;

@@ -276,7 +276,7 @@ public final class MultiPassCheck {
         return new PassResult(
                 new Checkers(history, trace, maxExamples, Optional.empty()).checkPartitions(inPass, pass.first),
                 anySent && pass.unsentValues.isEmpty() ? unsentValues(history) : Set.of(),
-                new ValueOverlap(history).witness());
+                history.valueOverlap().witness());
     }
 
     private HistoryIndex index(Predicate<String> chosen, Set<String> unsentValues) {

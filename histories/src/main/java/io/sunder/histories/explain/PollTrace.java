@@ -1,6 +1,6 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.position.ConsumerPosition;
 import io.sunder.histories.check.position.PositionSteps;
 import io.sunder.histories.check.position.TrackedConsumer;

@@ -1,8 +1,8 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.explain.Selection.SliceOperation;

@@ -1,7 +1,7 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.timeline.ApplicationTimeline;
 import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
 import io.sunder.histories.check.timeline.Election;

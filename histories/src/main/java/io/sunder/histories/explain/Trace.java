@@ -1,7 +1,7 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.position.Consumers;
 import io.sunder.histories.check.position.PositionTracker;
 import io.sunder.histories.explain.Explanation.TimelineEntry;

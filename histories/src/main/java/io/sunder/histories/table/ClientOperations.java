@@ -1,7 +1,7 @@
 package io.sunder.histories.table;
 
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader;

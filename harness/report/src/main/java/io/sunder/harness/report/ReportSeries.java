@@ -1,8 +1,8 @@
 package io.sunder.harness.report;
 
 import io.sunder.harness.incident.BrokerLogs;
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.SendSlots;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;

@@ -2,8 +2,8 @@ package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.anomaly.Disappearance.Basis;
 import io.sunder.histories.check.index.CoveringGaps;
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;

@@ -1,7 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.anomaly.Disappearance.Basis;
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.RequestedDeletions;
 import io.sunder.histories.check.rule.Ruling;

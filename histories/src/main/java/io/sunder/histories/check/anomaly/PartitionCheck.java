@@ -2,9 +2,9 @@ package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.ReportedRecords;
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaOffsets;

@@ -1,11 +1,11 @@
 package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.finding.Report;
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.Consumption;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.rule.Absence;

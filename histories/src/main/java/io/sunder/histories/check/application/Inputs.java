@@ -1,6 +1,6 @@
 package io.sunder.histories.check.application;
 
-import io.sunder.histories.check.index.FinalReads;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
@@ -187,7 +187,7 @@ final class Inputs {
         Records records = partition.records();
         // A slice omits the request that marks the final read.
         long finalRead = history.finalRead(number)
-                .map(FinalReads.PartitionFinalRead::requestEvent)
+                .map(PartitionFinalRead::requestEvent)
                 .orElse(history.expectations().complete() ? EventIndex.NEVER : Records.NONE);
         PartitionEvidence evidence = PartitionEvidence.of(history, number);
         IntPredicate mayBeUnseen = mayBeUnseen(evidence);
@@ -210,7 +210,7 @@ final class Inputs {
         if (partition.finalRead().isEmpty()) {
             return row -> true;
         }
-        FinalReads.PartitionFinalRead read = partition.finalRead().get();
+        PartitionFinalRead read = partition.finalRead().get();
         PartitionRules rules = PartitionRules.of(partition);
         boolean truncated = !rules.losses()
                 .ofOffset(Event.UNKNOWN_OFFSET, EventIndex.NEVER - 1, EventIndex.NEVER)

@@ -1,7 +1,7 @@
 package io.sunder.histories.check.external;
 
 import io.sunder.histories.check.index.ExternalLogs;
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.ProducedBatch;
 import io.sunder.histories.check.index.Records;

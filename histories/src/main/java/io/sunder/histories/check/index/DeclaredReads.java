@@ -1,6 +1,5 @@
 package io.sunder.histories.check.index;
 
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.read.Event;

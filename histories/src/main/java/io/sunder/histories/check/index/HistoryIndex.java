@@ -1,6 +1,5 @@
 package io.sunder.histories.check.index;
 
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.ReadDelay.Wait;
 import io.sunder.histories.check.position.Consumers;
 import io.sunder.histories.check.position.ObservedGroup;
@@ -137,7 +136,12 @@ public final class HistoryIndex implements HistoryVisitor {
                 .stableOffsets()
                 .orphanedPartitions()
                 .forEach(name -> index.partition(index.partitionIds.id(name)));
-        index.valueMismatch = new ValueOverlap(index).mismatch();
+        // Sunder's own clients write both sides alike, so in a run that is a real loss. A slice omits most values.
+        if (index.header().flatMap(HistoryHeader::provenance).isEmpty()
+                && index.expectations().sends()
+                && index.expectations().complete()) {
+            index.valueMismatch = index.valueOverlap().mismatch();
+        }
         return index;
     }
 
@@ -285,6 +289,10 @@ public final class HistoryIndex implements HistoryVisitor {
             revocations.gap();
             finalReads.endAttempts(partitionCount());
         }
+    }
+
+    public ValueOverlap valueOverlap() {
+        return new ValueOverlap(byPartition, values);
     }
 
     /** Returns why the reads cannot be compared with the sends, if they have no value in common. */

@@ -1,6 +1,7 @@
 package io.sunder.histories.check.index;
 
-import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.read.ValueIds;
+import io.sunder.histories.verdict.Findings.RecordValue;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Comparator;
 import java.util.List;
@@ -16,27 +17,20 @@ import java.util.stream.LongStream;
 public final class ValueOverlap {
     private static final int MAX_QUOTED_LENGTH = 80;
 
-    private final HistoryIndex history;
+    private final ValueIds values;
     private final List<Records> byName;
 
-    public ValueOverlap(HistoryIndex history) {
-        this.history = history;
-        this.byName = IntStream.range(0, history.partitionCount())
-                .mapToObj(history::partition)
+    ValueOverlap(List<PartitionIndex> partitions, ValueIds values) {
+        this.values = values;
+        this.byName = partitions.stream()
                 .sorted(Comparator.comparing(PartitionIndex::name))
                 .map(PartitionIndex::records)
                 .toList();
     }
 
-    /**
-     * Describes one value of each side, if there are sends and reads but no common value. Sunder's own clients write
-     * both sides alike, so in a run that is a real loss. A slice omits most values.
-     */
+    /** Describes one value of each side, if there are sends and reads but no common value. */
     Optional<String> mismatch() {
-        if (history.header().flatMap(HistoryHeader::provenance).isPresent()
-                || !history.expectations().sends()
-                || !history.expectations().complete()
-                || first(ValueOverlap::isSentAndRead).isPresent()) {
+        if (first(ValueOverlap::isSentAndRead).isPresent()) {
             return Optional.empty();
         }
         Optional<Long> read = first(Records::wasRead);
@@ -50,7 +44,7 @@ public final class ValueOverlap {
 
     /** Returns the value that the other passes of a multi-pass check must load to reach the same answer. */
     public Optional<String> witness() {
-        return first(ValueOverlap::isSentAndRead).or(() -> first(Records::sent)).map(history.values()::text);
+        return first(ValueOverlap::isSentAndRead).or(() -> first(Records::sent)).map(values::text);
     }
 
     private static boolean isSentAndRead(Records records, int row) {
@@ -77,7 +71,7 @@ public final class ValueOverlap {
     }
 
     private String quoted(long value) {
-        String text = history.value(value).toString();
+        String text = new RecordValue(values.text(value), values.isInteger(value)).toString();
         return text.length() > MAX_QUOTED_LENGTH ? text.substring(0, MAX_QUOTED_LENGTH) + "..." : text;
     }
 }

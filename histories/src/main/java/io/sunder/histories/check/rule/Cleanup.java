@@ -1,7 +1,7 @@
 package io.sunder.histories.check.rule;
 
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.FreeOffsets.Window;
 import io.sunder.histories.check.rule.KeptRecords.Removal;
