@@ -1,7 +1,7 @@
 package io.sunder.histories.check.application;
 
-import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.PartitionEvidence;
