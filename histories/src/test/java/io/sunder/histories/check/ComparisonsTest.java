@@ -103,6 +103,14 @@ class ComparisonsTest extends HistoryCases {
     }
 
     @Test
+    void aCompleteReadDoesNotMakeSuchAPollCount() {
+        String history = SENT + "2: poll\n" + fault("crash=1")
+                + "9: read-complete invoke a\n2: ok a 0=10 1=11\n9: read-complete ok a";
+
+        assertThat(reasons(history)).containsExactly(Kind.NOT_READ_AFTER_FAULT);
+    }
+
+    @Test
     void eachEventOfJepsensNemesisCounts() {
         String history = SENT + "1: send b 12 @ 0\njepsen: kill\n" + READ + "2: read b 0=12\n";
 

@@ -234,8 +234,11 @@ final class Fates {
     /** A poll that was in flight during a fault may return what it had fetched before. */
     private boolean followsLastFault(int row) {
         long readEvent = records.lastRead(row);
+        // A declared read includes the polls that were in flight at its start.
+        boolean readAnew = absences.isInFinalRead(row)
+                && !partition.finalRead().orElseThrow().isDeclared();
         return readEvent > lastFaultEvent
-                && (absences.isInFinalRead(row) || partition.history().pollBeganAfter(readEvent, lastFaultEvent));
+                && (readAnew || partition.history().pollBeganAfter(readEvent, lastFaultEvent));
     }
 
     long lastFaultEvent() {
