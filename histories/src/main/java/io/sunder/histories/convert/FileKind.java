@@ -80,9 +80,9 @@ public enum FileKind {
         }
     }
 
-    /** The log of a server or a test may quote a record. */
+    /** The log of a server or a test may quote a record. The prefix of kubectl does not show such a log. */
     private static boolean mentionsRecord(String line) {
-        return !line.startsWith("[")
+        return (!line.startsWith("[") || line.startsWith("[pod/"))
                 && (ClientLog.isDamaged(line) || EVENT.matcher(line).find());
     }
 

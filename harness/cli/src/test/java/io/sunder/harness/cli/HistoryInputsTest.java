@@ -148,6 +148,14 @@ class HistoryInputsTest {
     }
 
     @Test
+    void theLogOfSeveralPodsIsNotSkipped() throws IOException {
+        write("ci/kcat.json", CONSUMER);
+        write("ci/pods.log", PRODUCER.replaceAll("(?m)^", "[pod/a/c] ") + PRODUCER.replaceAll("(?m)^", "[pod/b/c] "));
+
+        sunder("check ~ci").expect(ExitCode.USAGE, "several containers");
+    }
+
+    @Test
     void eachTestOfDucktapeIsOneHistory() throws IOException {
         for (String test : List.of("results/1/", "results/2/")) {
             write(test + "test_log.info", "[INFO  - 2027-01-15 08:00:03,000 - runner_client]: PASS\n");
