@@ -100,10 +100,10 @@ public record FieldLayout(
         FieldLayout layout = new FieldLayout(
                 columns,
                 groups,
-                pattern.map(text -> compile("--pattern", text)),
-                ok.map(text -> compile("--ok", text)),
+                pattern.map(text -> compile("--pattern", text, 0)),
+                ok.map(text -> compile("--ok", text, Pattern.CASE_INSENSITIVE)),
                 onlyColumn,
-                only.map(text -> compile("--only", text.substring(regexStart))));
+                only.map(text -> compile("--only", text.substring(regexStart), 0)));
         layout.validate();
         return layout;
     }
@@ -124,9 +124,9 @@ public record FieldLayout(
         }
     }
 
-    private static Pattern compile(String option, String regex) {
+    private static Pattern compile(String option, String regex, int flags) {
         try {
-            return Pattern.compile(regex);
+            return Pattern.compile(regex, flags);
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
                     option + " is not a regular expression of Java: " + e.getDescription() + " at index "

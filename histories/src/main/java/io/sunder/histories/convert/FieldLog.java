@@ -71,10 +71,14 @@ final class FieldLog extends ClientLog {
         return client.isEmpty() ? fileName : client;
     }
 
-    /** Some spreadsheets do not end their last line. */
+    /** Some spreadsheets do not end their last row. A line of text is whole if more text would not change its match. */
     @Override
     boolean isWhole(String line) {
-        return true;
+        return !layout.columnNames().isEmpty()
+                || layout.pattern()
+                        .map(pattern -> pattern.matcher(line))
+                        .filter(found -> found.find() && !found.hitEnd())
+                        .isPresent();
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -87,6 +88,8 @@ sealed interface LineColumns {
 
     /** Rows whose cells are separated by commas, semicolons or tabs. Without a header, columns are numbered from 1. */
     final class Table implements LineColumns {
+        private static final Pattern CR_OUTSIDE_QUOTES = Pattern.compile("(?:[^\"\\r]++|\"[^\"]*+\")*+\\r");
+
         private final CsvReader.CsvReaderBuilder parser;
         private final List<String> names;
         private final StringBuilder unfinished = new StringBuilder();
@@ -143,6 +146,10 @@ sealed interface LineColumns {
         public Optional<UnaryOperator<String>> split(String line) {
             if (unfinished.isEmpty() && isDirective(line)) {
                 return Optional.empty();
+            } else if (unfinished.isEmpty()
+                    && line.indexOf('\r') >= 0
+                    && CR_OUTSIDE_QUOTES.matcher(line).lookingAt()) {
+                throw new MalformedEventException("has rows that end with CR alone; save it with LF or CRLF");
             }
             Optional<List<String>> row = unfinished.isEmpty() ? cells(line) : continued(line);
             if (row.isEmpty()) {

@@ -8,6 +8,7 @@ import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.HistorySource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,11 @@ final class LineFields {
         });
         if (columns.filter(LineColumns.Table.class::isInstance).isPresent()) {
             requireAllSeen();
+            for (String name : names) {
+                if (Collections.frequency(columns.get().names(), name) > 1) {
+                    throw file.error(0, "has several columns named '" + name + "'; rename all but one");
+                }
+            }
         }
     }
 
@@ -119,7 +125,20 @@ final class LineFields {
             }
             texts.put(place.field, text);
         }
+        inLine.ifPresent(LineFields::requireOneRecord);
         return true;
+    }
+
+    /** Threads that print at once join their lines. To read only the first record would hide the others. */
+    private static void requireOneRecord(Matcher found) {
+        String first = found.group();
+        while (found.find()) {
+            if (!found.group().isEmpty() && !found.group().equals(first)) {
+                throw new MalformedEventException("matches --pattern twice, at '" + ImportNotes.excerpt(first)
+                        + "' and at '" + ImportNotes.excerpt(found.group())
+                        + "'; put each record on a line of its own, or make the pattern more specific");
+            }
+        }
     }
 
     private boolean isSelected(String line, UnaryOperator<String> row) {

@@ -132,7 +132,8 @@ final class MergedLogs {
         merge(firstSends, contractOverrides);
         endOffsets();
         index.dumps().forEach(dumps -> DumpEvents.write(dumps, index, out));
-        readBack();
+        readBack(Kind.PARTIAL_READ_BACK);
+        readBack(Kind.READ_BACK);
         if (!index.dumps().isEmpty()) {
             index.note("a dump does not contain the high watermark: each log is assumed to be committed to its end, so"
                     + " dump replicas after the cluster has settled");
@@ -272,6 +273,11 @@ final class MergedLogs {
             if (log.format() instanceof KcatJson && assignment.equals("assign")) {
                 events.startAnywhere();
             }
+            if ((followsConsumers(log) || log.format() instanceof ConsoleConsumer)
+                    && assignment.equals("subscribe")
+                    && index.sharesRecordsInGroup(i)) {
+                events.endPollsAtTakeovers();
+            }
             long earliestNanos =
                     newestRecordNanos.size() > 1 ? newestRecordNanos.getOrDefault(log, Entry.UNTIMED) : Entry.UNTIMED;
             Merged merged = new Merged(i, earliestNanos, followsConsumers(log), log.entries(), events);
@@ -301,17 +307,16 @@ final class MergedLogs {
         }
     }
 
-    /** The lists together are a complete read, unless all of them are declared partial, or one is cut. */
-    private void readBack() {
-        List<ParsedLog> lists = logs.stream().filter(MergedLogs::isReadBack).toList();
-        if (lists.isEmpty()) {
+    /** The lists of a kind are one read. It is complete unless they are declared partial, or one is cut. */
+    private void readBack(Kind kind) {
+        List<ParsedLog> lists =
+                logs.stream().filter(log -> log.is(kind) && isReadBack(log)).toList();
+        // The consumers' own polls are in the history. Without another file, this read would only confirm itself.
+        if (lists.isEmpty() || (lists.size() == logs.size() && lists.stream().anyMatch(MergedLogs::followsConsumers))) {
             return;
         }
         ReadBackEvents events = new ReadBackEvents(
-                index,
-                out,
-                lists.stream().allMatch(ParsedLog::isWhole)
-                        && lists.stream().anyMatch(list -> list.is(Kind.READ_BACK)));
+                index, out, kind == Kind.READ_BACK && lists.stream().allMatch(ParsedLog::isWhole));
         for (ParsedLog list : lists) {
             events.startList();
             list.report(events);

@@ -105,6 +105,77 @@ class FieldLogTest {
     }
 
     @Test
+    void aPartialListDoesNotCompleteTheReadBack() throws IOException {
+        String result = sent(SENT).partialReadBack("a", "c").readBack("a", "d").result();
+        assertTrue(result.startsWith("invalid, 1 "), result);
+        assertEquals(
+                "valid",
+                sent(SENT)
+                        .partialReadBack("a", "b")
+                        .readBack("a", "b", "c", "d")
+                        .result());
+    }
+
+    @Test
+    void aReadBackDoesNotConfirmItself() throws IOException {
+        assertEquals(
+                "unknown",
+                run().described(READ_BACK, "a@0:0\nb@0:1\n", "--pattern", READ).result());
+    }
+
+    @Test
+    void aPartitionMayReturnToAMemberOfAGroup() throws IOException {
+        assertEquals("valid", withReads(READ_BACK, "x a@0:0", "y b@0:1", "x c@0:2", "y d@1:0"));
+        String table = SENT.replace("b,timeout,,", "b,ok,0,1");
+        assertEquals(
+                "invalid, 1 lost-write",
+                sent(table)
+                        .described(PARTIAL_READ_BACK, "x a@0:0\nx c@0:2\ny d@1:0", "--pattern", READ)
+                        .result());
+        String reread = "x a@0:0\nx b@0:1\nx c@0:2\nx d@1:0\ny a@0:0\ny c@0:2\ny d@1:0";
+        String result = sent(table)
+                .described(PARTIAL_READ_BACK, reread, "--pattern", READ)
+                .result();
+        assertTrue(result.startsWith("invalid"), result);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id=1\nid=22id=3\n\n", "id=1\nid=22\rid=3\n", "id=1\nid=3\nid=2", "id=1\nid=3\ni"})
+    void joinedOrCutLinesNeitherHideNorProveALoss(String log) throws IOException {
+        String[] options = {"--pattern", "id=(?<value>\\d+)", "--only", "id="};
+        assertEquals(
+                "unknown",
+                run().described(ACKNOWLEDGED, log, options)
+                        .readBack("1", "22", "3")
+                        .result());
+        assertEquals(
+                "unknown",
+                run().acknowledged("1", "22", "3")
+                        .described(READ_BACK, log, options)
+                        .result());
+    }
+
+    @Test
+    void aTableThatCouldHideRowsIsRefused() {
+        assertRefused(
+                "CR alone",
+                () -> run().described(ACKNOWLEDGED, "a,\"x\"\rb,y\r", "--fields", "value=1")
+                        .result());
+        assertRefused(
+                "several columns named 'status'",
+                () -> sent("id,status,partition,offset,status\na,no,0,0,ok\n").result());
+    }
+
+    @Test
+    void aSuccessMayBeInAnyCase() throws IOException {
+        assertEquals(
+                "invalid, 1 lost-write",
+                run().described(ACKNOWLEDGED, "a,done\nb,DONE\n", "--fields", "value=1,outcome=2", "--ok", "done")
+                        .readBack("a")
+                        .result());
+    }
+
+    @Test
     void twoClientsThatListAValueHaveNoDuplicate() throws IOException {
         assertEquals(
                 "valid",

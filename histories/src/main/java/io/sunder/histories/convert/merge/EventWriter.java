@@ -37,6 +37,7 @@ public final class EventWriter implements ImportListener {
     private final Map<Integer, Deque<Long>> idle = new HashMap<>();
     private final ValueSets started = new ValueSets();
     private long nextSend;
+    private boolean endsPollsAtTakeovers;
     private boolean startsAnywhere;
 
     /** A send that has been invoked but not completed. */
@@ -157,6 +158,11 @@ public final class EventWriter implements ImportListener {
         reader(consumer).poll();
     }
 
+    /** Assumes that a poll has ended where it would skip the records that another member has taken over. */
+    public void endPollsAtTakeovers() {
+        endsPollsAtTakeovers = true;
+    }
+
     /** Completes the polls that have records. All other open operations remain open. */
     public void endPolls() {
         readers.values().forEach(ConsumerEvents::end);
@@ -268,6 +274,12 @@ public final class EventWriter implements ImportListener {
         }
 
         void read(String partition, Polled record) {
+            List<Polled> before = endsPollsAtTakeovers ? records.get(partition) : null;
+            if (before != null
+                    && index.isTakenOverBetween(
+                            partition, before.get(before.size() - 1).offset(), record.offset())) {
+                polled();
+            }
             poll();
             records.computeIfAbsent(partition, k -> new ArrayList<>()).add(record);
         }

@@ -9,6 +9,7 @@ import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.MissingEvidence;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -49,6 +51,9 @@ public final class ImportIndex implements ImportListener {
     private final Map<String, String> resolvedNames = new HashMap<>();
     /** The processes of the unacknowledged sends that have been invoked, but not completed. */
     private final Map<ListedReads.Match, Long> openAttempts = new HashMap<>();
+
+    /** For each partition, the offsets at which a consumer began, or continued after a skip. */
+    private final Map<String, SortedSet<Long>> takeovers = new HashMap<>();
 
     private final Map<String, Long> consumedEndOffsets = new HashMap<>();
     private final SortedSet<String> topics = new TreeSet<>();
@@ -209,6 +214,29 @@ public final class ImportIndex implements ImportListener {
         return log > 0 && 2 * reads.repeated > reads.all;
     }
 
+    /** Returns whether a log belongs to a group of several consumers, which seldom read the same record. */
+    public boolean sharesRecordsInGroup(int log) {
+        List<Reads> group = IntStream.range(0, logs.size())
+                .filter(other -> !hasOwnGroup(other))
+                .mapToObj(logs::get)
+                .toList();
+        return !hasOwnGroup(log)
+                && group.stream().mapToInt(reads -> reads.consumers.size()).sum() > 1
+                && group.stream()
+                                .mapToLong(reads -> reads.all - 4 * reads.repeated)
+                                .sum()
+                        > 0;
+    }
+
+    /** Returns whether a consumer began to read a partition between two offsets. */
+    boolean isTakenOverBetween(String partition, long before, long after) {
+        return after > before + 1
+                && !takeovers
+                        .getOrDefault(partition, Collections.emptySortedSet())
+                        .subSet(before + 1, after)
+                        .isEmpty();
+    }
+
     /** Returns whether the log that was started last shows a group that assigns partitions. */
     public boolean hasAssignments() {
         return logs.get(logs.size() - 1).assigned;
@@ -227,7 +255,9 @@ public final class ImportIndex implements ImportListener {
 
     /** The number of records that a log's consumers read, and how many of them earlier logs had read. */
     private static final class Reads {
-        private final Set<String> consumers = new HashSet<>();
+        /** For each consumer, its last offset in each partition. */
+        private final Map<String, Map<String, Long>> consumers = new HashMap<>();
+
         private long all;
         private long repeated;
         private boolean assigned;
@@ -470,7 +500,12 @@ public final class ImportIndex implements ImportListener {
         boolean again = !observed.add(resolved, offset, value) && !observed.isRepeated(resolved, value);
         Reads reads = logs.get(logs.size() - 1);
         reads.all++;
-        reads.consumers.add(consumer);
+        Long before = reads.consumers
+                .computeIfAbsent(consumer, name -> new HashMap<>())
+                .put(resolved, offset);
+        if (before == null || offset > before + 1) {
+            takeovers.computeIfAbsent(resolved, name -> new TreeSet<>()).add(offset);
+        }
         reads.repeated += again ? 1 : 0;
         rememberOffset(resolved, offset, value);
         endOffset(partition, offset + 1);
