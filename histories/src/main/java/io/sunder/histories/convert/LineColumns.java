@@ -146,10 +146,9 @@ sealed interface LineColumns {
         public Optional<UnaryOperator<String>> split(String line) {
             if (unfinished.isEmpty() && isDirective(line)) {
                 return Optional.empty();
-            } else if (unfinished.isEmpty()
-                    && line.indexOf('\r') >= 0
-                    && CR_OUTSIDE_QUOTES.matcher(line).lookingAt()) {
-                throw new MalformedEventException("has rows that end with CR alone; save it with LF or CRLF");
+            } else if (line.indexOf('\r') >= 0
+                    && CR_OUTSIDE_QUOTES.matcher(unfinished + line).lookingAt()) {
+                throw new MalformedEventException("has a row that ends with CR alone, unlike others; save it with LF");
             }
             Optional<List<String>> row = unfinished.isEmpty() ? cells(line) : continued(line);
             if (row.isEmpty()) {

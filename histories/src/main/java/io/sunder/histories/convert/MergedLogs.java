@@ -263,20 +263,14 @@ final class MergedLogs {
             String file = fileName(log);
             EventWriter events = new EventWriter(
                     index, out, group, client -> log.format().clientName(file, client), listed, firstSends.get(i));
+            boolean shares = assignment.equals("subscribe") && index.sharesRecordsInGroup(i);
             if (log.format() instanceof FieldLog fields && index.hasSeveralConsumers()) {
-                // The log does not show when a consumer joined the group, so each is a member from the start.
-                for (String consumer : fields.consumers()) {
-                    events.polling(consumer);
-                    events.polled(consumer);
-                }
+                events.startMembers(fields.consumers(), shares);
+            } else if (log.format() instanceof ConsoleConsumer && shares) {
+                events.startMembers(Set.of("consumer"), true);
             }
             if (log.format() instanceof KcatJson && assignment.equals("assign")) {
                 events.startAnywhere();
-            }
-            if ((followsConsumers(log) || log.format() instanceof ConsoleConsumer)
-                    && assignment.equals("subscribe")
-                    && index.sharesRecordsInGroup(i)) {
-                events.endPollsAtTakeovers();
             }
             long earliestNanos =
                     newestRecordNanos.size() > 1 ? newestRecordNanos.getOrDefault(log, Entry.UNTIMED) : Entry.UNTIMED;

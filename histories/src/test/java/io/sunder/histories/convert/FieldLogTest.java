@@ -126,6 +126,11 @@ class FieldLogTest {
     @Test
     void aPartitionMayReturnToAMemberOfAGroup() throws IOException {
         assertEquals("valid", withReads(READ_BACK, "x a@0:0", "y b@0:1", "x c@0:2", "y d@1:0"));
+        assertEquals(
+                "valid",
+                run(ImportRun.console("0=a", "2=c"), ImportRun.console("1=b"))
+                        .acknowledged("a", "b", "c")
+                        .result());
         String table = SENT.replace("b,timeout,,", "b,ok,0,1");
         assertEquals(
                 "invalid, 1 lost-write",
@@ -159,7 +164,7 @@ class FieldLogTest {
     void aTableThatCouldHideRowsIsRefused() {
         assertRefused(
                 "CR alone",
-                () -> run().described(ACKNOWLEDGED, "a,\"x\"\rb,y\r", "--fields", "value=1")
+                () -> run().described(ACKNOWLEDGED, "id,why\na,\"x\ny\"\rb,y\r", "--fields", "value=id")
                         .result());
         assertRefused(
                 "several columns named 'status'",

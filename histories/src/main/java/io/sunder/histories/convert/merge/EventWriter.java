@@ -158,9 +158,16 @@ public final class EventWriter implements ImportListener {
         reader(consumer).poll();
     }
 
-    /** Assumes that a poll has ended where it would skip the records that another member has taken over. */
-    public void endPollsAtTakeovers() {
-        endsPollsAtTakeovers = true;
+    /**
+     * Makes consumers members from the start, because the log does not show when they joined the group. If they
+     * {@code share} its records, a poll is assumed to have ended where another member has taken over.
+     */
+    public void startMembers(Set<String> consumers, boolean share) {
+        endsPollsAtTakeovers = share;
+        for (String consumer : consumers) {
+            polling(consumer);
+            polled(consumer);
+        }
     }
 
     /** Completes the polls that have records. All other open operations remain open. */
