@@ -197,8 +197,11 @@ class FieldLogTest {
                 "sep=;\n\"offset\";\"partition\";\"status\";\"id\"\n\"0\";\"0\";\"ok\";\"a\"\n\"2\";\"0\";\"ok\";\"c\"\n",
                 "id, status, partition, offset\na, ok, 0.0, 0.0\nid, status, partition, offset\nc, ok, 0.0, 2.0\n",
                 "id,status,partition,offset,why\na,ok,0,0,\nb,error,-1,-1,\"x, \"\"y\"\"\n at z\n\"\nc,ok,0,2,\n",
-                "{\"id\":\"a\",\"status\":true,\"partition\":0,\"offset\":0}\n{\"id\":\"b\",\"status\":false}\n"
-                        + "{\"id\":\"c\",\"status\":true,\"partition\":\"0\",\"offset\":2}\n"
+                """
+                {"id":"a","status":true,"partition":0,"offset":0}
+                {"id":"b","status":false}
+                {"id":"c","status":true,"partition":"0","offset":2}
+                """
             })
     void theFormOfATableDoesNotChangeTheVerdict(String table) throws IOException {
         assertEquals("valid", sent(table).readBack("a", "c").result());

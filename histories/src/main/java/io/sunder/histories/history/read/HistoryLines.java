@@ -47,7 +47,8 @@ public final class HistoryLines {
             while (lines.next()) {
                 ByteBuffer bytes = lines.bytes();
                 line.clear();
-                line.put(bytes.array(), skipSpaces(bytes.array(), bytes.position(), bytes.limit()), bytes.limit());
+                int end = bytes.arrayOffset() + bytes.limit();
+                line.put(bytes.array(), skipSpaces(bytes.array(), bytes.arrayOffset() + bytes.position(), end), end);
                 visit(line, visitor, !lines.isTerminated());
             }
         }

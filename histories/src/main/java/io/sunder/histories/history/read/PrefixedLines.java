@@ -88,7 +88,10 @@ final class PrefixedLines extends InputStream {
         ByteBuffer bytes = lines.bytesWithEnding();
         int length = lines.bytes().remaining();
         String start = new String(
-                bytes.array(), bytes.position(), Math.min(length, MAX_PREFIX_BYTES), StandardCharsets.ISO_8859_1);
+                bytes.array(),
+                bytes.arrayOffset() + bytes.position(),
+                Math.min(length, MAX_PREFIX_BYTES),
+                StandardCharsets.ISO_8859_1);
         Matcher prefix = PREFIX.matcher(start);
         Optional<String> named = container(prefix);
         if (named.equals(Optional.of(container))) {
