@@ -306,7 +306,7 @@ public final class GroupOrder {
                         .or(() -> partition.rules().commits().loss(writtenEvent, positionEvent, move.event()))
                         .or(() -> partition.rules().commits().expiry(positionEvent, move.event()))
                 : partition.resetToEnd(from, move.to(), move.offsetFetchAfter(), move.event());
-        Optional<PartitionCheck.RuledRecord> strictest = (received ? skippedAndReceived : skippedByAll)
+        Optional<RuledRecord> strictest = (received ? skippedAndReceived : skippedByAll)
                 .strictest(
                         from,
                         move.to(),
@@ -325,7 +325,7 @@ public final class GroupOrder {
         if (strictest.isEmpty()) {
             return;
         }
-        PartitionCheck.RuledRecord skipped = strictest.get();
+        RuledRecord skipped = strictest.get();
         int row = skipped.row();
         if (!received && skipped.ruling().isForbidden()) {
             partition.newlyReported().addSkipped(progress, from, move.to());

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.anomaly.PartitionCheck.RuledRecord;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.LogEnd;

@@ -114,9 +114,6 @@ public final class PartitionCheck {
         }
     }
 
-    /** A record, the ruling on it, and the number and the highest offset of the records that were considered. */
-    public record RuledRecord(int row, Ruling ruling, int count, long lastOffset) {}
-
     /** Creates the view of the partition with the given id, with the records that earlier checkers reported. */
     public PartitionCheck(Scope scope, int number) {
         this.scope = scope;
@@ -376,7 +373,7 @@ public final class PartitionCheck {
      * toOffset} (exclusive).
      */
     Optional<RuledRecord> strictest(long fromOffset, long toOffset, IntPredicate filter, IntFunction<Ruling> rule) {
-        StrictestRuling strictest = new StrictestRuling(this, rule);
+        StrictestRuling strictest = new StrictestRuling(records(), reportedRecords(), rule);
         records().forEachBetween(fromOffset, toOffset, row -> {
             if (filter.test(row)) {
                 strictest.add(row);

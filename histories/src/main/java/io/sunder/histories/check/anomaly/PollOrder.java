@@ -122,7 +122,7 @@ public final class PollOrder {
                 partition.absence(gap));
     }
 
-    private void skipped(int gap, PartitionCheck.RuledRecord record) {
+    private void skipped(int gap, RuledRecord record) {
         int row = record.row();
         Ruling judgement = record.ruling()
                 .or(() -> shared(partition, gap, row).map(Ruling::undecided).orElse(Ruling.FORBIDDEN));

@@ -238,7 +238,7 @@ public final class Processing {
             Report report,
             GroupProgress progress,
             Consumption following,
-            PartitionCheck.RuledRecord record) {
+            RuledRecord record) {
         int row = record.row();
         long detectedEvent = history.transactions().completed(following.transaction());
 

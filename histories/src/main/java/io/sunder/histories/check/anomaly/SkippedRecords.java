@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.anomaly.PartitionCheck.RuledRecord;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.BinarySearch;
@@ -57,7 +56,7 @@ final class SkippedRecords {
     /** Returns the {@link StrictestRuling} on the matching records in a range. */
     Optional<RuledRecord> strictest(long fromOffset, long toOffset, IntPredicate filter, IntFunction<Ruling> rule) {
         loadFor(fromOffset, toOffset);
-        StrictestRuling strictest = new StrictestRuling(partition, rule);
+        StrictestRuling strictest = new StrictestRuling(partition.records(), partition.reportedRecords(), rule);
         int end = positionOf(toOffset);
         int position = positionOf(fromOffset);
         while (position < end) {

@@ -1,6 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.anomaly.PartitionCheck.RuledRecord;
+import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
 import java.util.Optional;
@@ -11,20 +11,22 @@ import java.util.function.IntFunction;
  * missing counts only if its ruling does not permit the finding.
  */
 final class StrictestRuling {
-    private final PartitionCheck partition;
+    private final Records records;
+    private final ReportedRecords reported;
     private final IntFunction<Ruling> rule;
     private int strictestRow = Records.NONE;
     private Ruling strictest = Ruling.FORBIDDEN;
     private int count;
     private int lastRow = Records.NONE;
 
-    StrictestRuling(PartitionCheck partition, IntFunction<Ruling> rule) {
-        this.partition = partition;
+    StrictestRuling(Records records, ReportedRecords reported, IntFunction<Ruling> rule) {
+        this.records = records;
+        this.reported = reported;
         this.rule = rule;
     }
 
     void add(int row) {
-        boolean missing = partition.reportedRecords().missing(row);
+        boolean missing = reported.missing(row);
         Ruling ruling = isFinal() && !missing ? strictest : rule.apply(row);
         if (ruling.isPermitted() && missing) {
             return;
@@ -42,15 +44,14 @@ final class StrictestRuling {
     }
 
     /** Adds records that are not missing, and that need no ruling because the result {@link #isFinal}. */
-    void addCounted(int records, int last) {
-        count += records;
+    void addCounted(int more, int last) {
+        count += more;
         lastRow = last;
     }
 
     Optional<RuledRecord> result() {
         return count == 0
                 ? Optional.empty()
-                : Optional.of(new RuledRecord(
-                        strictestRow, strictest, count, partition.records().offset(lastRow)));
+                : Optional.of(new RuledRecord(strictestRow, strictest, count, records.offset(lastRow)));
     }
 }
