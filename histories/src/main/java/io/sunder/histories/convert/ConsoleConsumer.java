@@ -23,7 +23,7 @@ final class ConsoleConsumer extends ClientLog {
 
     private static final Pattern BEGINNING = Pattern.compile(FIELD + "(?:\\D.*)?");
 
-    private static final Pattern TOTAL = Pattern.compile("Processed a total of (\\d+) messages");
+    static final Pattern TOTAL = Pattern.compile("Processed a total of (\\d+) messages");
 
     ConsoleConsumer() {
         super(

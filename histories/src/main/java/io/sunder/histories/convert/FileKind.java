@@ -2,6 +2,7 @@ package io.sunder.histories.convert;
 
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.history.read.TextLines;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -74,9 +75,21 @@ public enum FileKind {
             }
             return NAME_OF_HISTORY.matcher(source.name()).matches()
                     || content.truncation().get().isPresent()
-                    || (start.indexOf('\0') < 0 && start.lines().anyMatch(FileKind::mentionsRecord));
+                    || (start.indexOf('\0') < 0 && mentionsRecord(source));
         } catch (IOException | HistoryException e) {
             return true;
+        }
+    }
+
+    /** Returns whether any line of a file mentions a record or an event. */
+    public static boolean mentionsRecord(HistorySource source) {
+        try (TextLines lines = TextLines.ofServers(source)) {
+            while (lines.next()) {
+                if (mentionsRecord(lines.text())) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 

@@ -91,12 +91,17 @@ sealed interface LineColumns {
         private static final Pattern CR_OUTSIDE_QUOTES = Pattern.compile("(?:[^\"\\r]++|\"[^\"]*+\")*+\\r");
 
         private final CsvReader.CsvReaderBuilder parser;
+        private final char separator;
         private final List<String> names;
+        /** The columns of the current part of a joined file. */
+        private List<String> order;
+
         private final StringBuilder unfinished = new StringBuilder();
         private final boolean numbered;
 
         private Table(char separator, String firstLine, boolean numbered) {
             this.parser = CsvReader.builder().fieldSeparator(separator).allowUnclosedQuote(false);
+            this.separator = separator;
             this.numbered = numbered;
             List<String> first = cells(firstLine).orElse(List.of());
             this.names = numbered
@@ -104,6 +109,7 @@ sealed interface LineColumns {
                             .mapToObj(Integer::toString)
                             .toList()
                     : first;
+            this.order = names;
         }
 
         /** Chooses the separator that gives the first line the most cells. */
@@ -156,23 +162,33 @@ sealed interface LineColumns {
                 return Optional.empty();
             }
             List<String> cells = row.get();
-            // Joined files repeat their header, and a spreadsheet saves rows whose cells were cleared.
-            if ((!numbered && cells.equals(names)) || Collections.frequency(cells, "") == cells.size()) {
+            if (!numbered && cells.size() == names.size() && cells.containsAll(names)) {
+                order = cells; // joined files repeat their header
                 return Optional.empty();
+            } else if (Collections.frequency(cells, "") == cells.size()) {
+                return Optional.empty(); // a spreadsheet saves rows whose cells were cleared
             } else if (cells.size() != names.size()) {
                 throw new MalformedEventException("has " + cells.size() + " columns instead of " + names.size());
             }
-            return Optional.of(name -> cells.get(names.indexOf(name)));
+            return Optional.of(name -> cells.get(order.indexOf(name)));
         }
 
         /** Only a line with an odd number of quotes can close a cell. */
         private Optional<List<String>> continued(String line) {
+            if (names.size() > 1 && isWholeRow(line) && isWholeRow(unfinished.substring(0, unfinished.indexOf("\n")))) {
+                unfinished.setLength(0);
+                throw new MalformedEventException("looks like a row, but a quote in an earlier row is still open");
+            }
             if (line.chars().filter(c -> c == '"').count() % 2 == 0) {
                 return Optional.empty();
             }
             String row = unfinished + line;
             unfinished.setLength(0);
             return Optional.of(cells(row).orElseThrow(() -> new MalformedEventException("has an unclosed quote")));
+        }
+
+        private boolean isWholeRow(String line) {
+            return line.chars().filter(c -> c == separator).count() == names.size() - 1;
         }
 
         /** Returns whether the last row still has an open quote. */

@@ -58,6 +58,7 @@ final class LineFields {
         });
         if (columns.filter(LineColumns.Table.class::isInstance).isPresent()) {
             requireAllSeen();
+            requireNoHeader(names, firstLines);
             for (String name : names) {
                 if (Collections.frequency(columns.get().names(), name) > 1) {
                     throw file.error(0, "has several columns named '" + name + "'; rename all but one");
@@ -68,6 +69,20 @@ final class LineFields {
 
     private static boolean isNumber(String text) {
         return text.matches("-?\\d+(?:\\.\\d+)?");
+    }
+
+    /** If the columns were given by number, a header would be read as a record that nobody else has. */
+    private void requireNoHeader(List<String> names, List<String> firstLines) {
+        if (firstLines.size() > 1 && names.stream().allMatch(LineFields::isNumber)) {
+            LineColumns header = LineColumns.of(firstLines, false);
+            if (header.names().stream().noneMatch(cell -> cell.matches(".*\\d.*"))
+                    && firstLines.stream()
+                            .skip(1)
+                            .allMatch(row -> LineColumns.of(List.of(row), false).names().stream()
+                                    .anyMatch(LineFields::isNumber))) {
+                throw file.error(0, "seems to have a header, with " + describe(header) + "; give their names");
+            }
+        }
     }
 
     private void requireAllSeen() {

@@ -26,6 +26,10 @@ final class ListComparison {
     private static final Predicate<String> HAS_TIME =
             Pattern.compile("\\d\\d:\\d\\d:\\d\\d").asPredicate();
 
+    /** A line in UTF-16 as it is read from UTF-8. PowerShell's {@code >>} appends such lines to any file. */
+    private static final Predicate<String> WIDE =
+            Pattern.compile("\\x00?(?:[^\\x00]\\x00){2,}+").asMatchPredicate();
+
     private ListComparison() {}
 
     /** The unusual values of one file. */
@@ -36,6 +40,7 @@ final class ListComparison {
 
         private long line;
         private long firstInvalidLine = -1;
+        private long firstWideLine = -1;
         private boolean hasTextBeyondAscii;
 
         Values(ParsedLog log) {
@@ -62,6 +67,9 @@ final class ListComparison {
             if ((mayBeOther && (ToolNotices.matches(value) || ToolNotices.matches("\t" + value)))
                     || value.contains(ZEROS)) {
                 doubtful.putIfAbsent(value, line);
+            }
+            if (!isWord && firstWideLine < 0 && WIDE.test(value)) {
+                firstWideLine = line;
             }
             if (!isAscii) {
                 boolean invalid = Utf8Text.hasInvalidBytes(value);
@@ -105,7 +113,10 @@ final class ListComparison {
         List<Values> files = logs.stream().map(Values::new).toList();
         files.stream().filter(file -> file.log.format().kind().isPresent()).forEach(Values::collect);
         if (files.stream()
-                .allMatch(file -> file.doubtful.isEmpty() && file.firstInvalidLine < 0 && !file.hasTextBeyondAscii)) {
+                .allMatch(file -> file.doubtful.isEmpty()
+                        && file.firstInvalidLine < 0
+                        && file.firstWideLine < 0
+                        && !file.hasTextBeyondAscii)) {
             return logs;
         }
         files.stream().filter(file -> file.log.format().kind().isEmpty()).forEach(Values::collect);
@@ -134,6 +145,14 @@ final class ListComparison {
     /** A spreadsheet saves text in a local encoding, whose values would not equal those of another file. */
     private static void requireOneEncoding(List<Values> files) {
         for (Values local : files) {
+            if (local.firstWideLine >= 0
+                    && files.stream().filter(file -> file.firstWideLine >= 0).count() == 1) {
+                throw local.log
+                        .source()
+                        .error(
+                                local.firstWideLine,
+                                "is UTF-16 without a byte order mark; save the whole file as UTF-8");
+            }
             for (Values other : files) {
                 if (local.firstInvalidLine >= 0
                         && !local.hasTextBeyondAscii

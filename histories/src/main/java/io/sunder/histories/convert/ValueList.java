@@ -5,6 +5,7 @@ import io.sunder.histories.history.event.MissingEvidence;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 
 /**
  * Imports a plain list of values, one per line and without partitions and offsets, which is enough to detect lost and
@@ -46,17 +47,33 @@ final class ValueList extends ClientLog {
     @Override
     Reader reader(List<String> firstLines) {
         return new Reader() {
+            private long values;
+
             @Override
             public Optional<Entry> read(String line) {
                 String value = line.strip();
                 if (skipped.contains(value)) {
-                    return Optional.empty();
+                    return total(value);
                 }
+                values++;
                 return Entry.of(
                         Entry.UNTIMED,
                         kind == Kind.ACKNOWLEDGED
                                 ? sink -> sink.listedAsAcknowledged(value)
                                 : sink -> sink.listedAsRead(name(), value));
+            }
+
+            /** The console consumer ends with its count, which shows whether the list lacks lines. */
+            private Optional<Entry> total(String notice) {
+                Matcher total = ConsoleConsumer.TOTAL.matcher(notice);
+                if (!total.matches()) {
+                    return Optional.empty();
+                }
+                long listed = values;
+                values = 0;
+                return Entry.of(
+                        Entry.UNTIMED,
+                        sink -> sink.counted("consumed records", Long.parseLong(total.group(1)), listed));
             }
 
             @Override

@@ -58,6 +58,34 @@ class FieldLogTest {
     }
 
     @Test
+    void joinedTablesMayOrderTheirColumnsDifferently() throws IOException {
+        String joined = SENT + "offset,partition,id,status\n1,1,e,ok\n";
+        assertEquals("valid", sent(joined).readBack("a", "c", "d", "e").result());
+        assertEquals(
+                "invalid, 1 lost-write", sent(joined).readBack("a", "c", "d").result());
+    }
+
+    @Test
+    void aStrayQuoteDoesNotHideRows() throws IOException {
+        String table = "id\tnote\na\t\"first\nb\tsecond\nc\tthird\"\nd\tlast\n";
+        assertEquals(
+                "unknown",
+                run().described(ACKNOWLEDGED, table, "--fields", "value=id")
+                        .readBack("a", "c", "d")
+                        .result());
+    }
+
+    @Test
+    void aHeaderIsNotReadAsARecord() throws IOException {
+        ImportRun numbered = run().described(ACKNOWLEDGED, SENT.replace("b,timeout,,\n", ""), "--fields", "value=1");
+        assertTrue(assertThrows(
+                        HistoryException.class,
+                        () -> numbered.readBack("a", "c", "d").result())
+                .getMessage()
+                .contains("header"));
+    }
+
+    @Test
     void onlyAcknowledgedSendsCanBeLost() throws IOException {
         assertEquals("valid", sent(SENT).readBack("a", "c", "d").result());
         assertEquals("valid", sent(SENT).readBack("a", "b", "c", "d").result());

@@ -48,6 +48,27 @@ class ValueListTest {
     }
 
     @Test
+    void aListWithFewerLinesThanItsToolHasCountedProvesNoLoss() throws IOException {
+        String total = "Processed a total of %d messages";
+        assertEquals(
+                "unknown",
+                run().acknowledged("a", "b").readBack("a", total.formatted(2)).result());
+        assertEquals(
+                "invalid, 1 lost-write",
+                run().acknowledged("a", "b").readBack("a", total.formatted(1)).result());
+    }
+
+    @Test
+    void linesThatPowerShellHasAppendedAreRefused() throws IOException {
+        String wide = "b\0c\0\r\0";
+        ImportRun appended = run().acknowledged("a", "bc").readBack("a", wide, "\0");
+        assertTrue(assertThrows(HistoryException.class, appended::result)
+                .getMessage()
+                .contains("UTF-16"));
+        assertEquals("valid", run().acknowledged("a", wide).readBack("a", wide).result());
+    }
+
+    @Test
     void aPartialReadProvesNoLoss() throws IOException {
         assertEquals(
                 "unknown",

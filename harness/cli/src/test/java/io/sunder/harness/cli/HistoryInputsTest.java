@@ -148,6 +148,22 @@ class HistoryInputsTest {
     }
 
     @Test
+    void aSecondHistoryInARunOfJepsenIsChecked() throws IOException {
+        write("ci/history.edn", VALID);
+        write("ci/results.edn", "{:valid? true, :op {:type :invoke}}\n");
+        write("ci/consume-counts.edn", "{:distribution {1 2}}\n");
+        write("ci/earlier.jsonl", INVALID);
+        assertThat(outcomes("~ci")).containsExactly("valid", "invalid");
+    }
+
+    @Test
+    void aLogWhoseRecordsComeLateIsNotSkipped() throws IOException {
+        write("ci/a.jsonl", VALID);
+        write("ci/producer.log", "the broker is not available\n".repeat(10_000) + PRODUCER);
+        assertThat(outcomes("~ci")).containsExactly("valid", "refused");
+    }
+
+    @Test
     void theLogOfSeveralPodsIsNotSkipped() throws IOException {
         write("ci/kcat.json", CONSUMER);
         write("ci/pods.log", PRODUCER.replaceAll("(?m)^", "[pod/a/c] ") + PRODUCER.replaceAll("(?m)^", "[pod/b/c] "));

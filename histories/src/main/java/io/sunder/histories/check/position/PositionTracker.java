@@ -75,6 +75,9 @@ public final class PositionTracker implements HistoryVisitor {
                 consumers.of(event.process()).emptySince = EventIndex.NONE; // its read may not have ended
                 consumers.of(event.process()).unknownEvent = event.index();
             }
+            if (assigns) {
+                consumers.of(event.process()).unknownSeekEvent = event.index();
+            }
             crashed(event);
         }
     }
@@ -241,7 +244,8 @@ public final class PositionTracker implements HistoryVisitor {
                     && !consumer.inShareGroup) {
                 long fromEvent = fresh ? at.seekEvent : member ? at.pollEvent : at.event;
                 Jump jump = new Jump(back ? at.last : passed, fromEvent, offset, i, withinPoll);
-                if (withinPoll || fromEvent >= Math.max(afterGapEvent, consumer.unknownEvent)) {
+                long movedEvent = (back && !member) ? consumer.unknownSeekEvent : consumer.unknownEvent;
+                if (withinPoll || fromEvent >= Math.max(afterGapEvent, movedEvent)) {
                     receivers.forEach(steps -> steps.jumped(consumer, at, jump, poll));
                 }
             }

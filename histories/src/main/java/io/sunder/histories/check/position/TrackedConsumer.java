@@ -42,6 +42,9 @@ public final class TrackedConsumer {
     /** The end of its last operation with an unknown outcome, which may have moved its positions. */
     long unknownEvent = EventIndex.NONE;
 
+    /** The same for an assignment, which unlike a poll can move a position back. */
+    long unknownSeekEvent = EventIndex.NONE;
+
     TrackedConsumer(long process) {
         this.process = process;
     }

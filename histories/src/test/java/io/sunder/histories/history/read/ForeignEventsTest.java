@@ -64,6 +64,17 @@ class ForeignEventsTest {
     }
 
     @Test
+    void aPollWithoutAResultDoesNotExcuseAStepBack() throws IOException {
+        send(3);
+        operation(1, "assign", "[3]", "[3]");
+        poll(1, "[0 0] [1 1] [2 2]");
+        operation(1, "poll", "[[:poll]]", "[[:poll]]");
+        assertEquals(Outcome.VALID, check().outcome());
+        poll(1, "[1 1] [2 2]");
+        assertEquals(Outcome.INVALID, check().outcome());
+    }
+
+    @Test
     void inSundersFormatAnOkPollNeedsItsResult() throws IOException {
         Path file = Files.writeString(directory.resolve("history.jsonl"), """
                 {"index":0,"time":0,"process":1,"type":"invoke","f":"poll","value":[["poll"]]}

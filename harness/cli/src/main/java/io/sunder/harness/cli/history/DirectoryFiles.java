@@ -66,7 +66,7 @@ final class DirectoryFiles {
         List<Path> others = evidence(root, files).stream()
                 .filter(file ->
                         !isNamed(file, HISTORIES) && !file.endsWith(TraceFile.NAME) && !chosen.containsKey(file))
-                .filter(file -> ancestors(file).noneMatch(products::contains))
+                .filter(file -> ancestors(file).noneMatch(products::contains) || isAnotherHistory(file, products))
                 .toList();
         for (Path file : others) {
             HistorySource source = HistorySource.of(file);
@@ -82,6 +82,17 @@ final class DirectoryFiles {
             unrecognized.forEach(file -> chosen.put(file, FileKind.UNKNOWN));
             unrecognized.clear();
         }
+    }
+
+    /** Jepsen writes only one history, so a second is the user's. A run of Sunder may have slices of its own. */
+    private static boolean isAnotherHistory(Path file, Set<Path> runs) {
+        HistorySource source = HistorySource.of(file);
+        return !isNamed(file, RUN_LOGS)
+                && ancestors(file)
+                        .filter(runs::contains)
+                        .noneMatch(run -> Files.exists(RunDirectory.of(run).log()))
+                && FileKind.of(() -> source) == FileKind.HISTORY
+                && FileKind.mentionsRecord(source);
     }
 
     /** Returns the history of each run, even if it is missing, and then all other files that are or may be evidence. */
