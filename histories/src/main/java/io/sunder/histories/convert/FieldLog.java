@@ -73,6 +73,7 @@ final class FieldLog extends ClientLog {
 
     /** Some spreadsheets do not end their last row. A line of text is whole if more text would not change its match. */
     @Override
+    @SuppressWarnings("JdkObsolete") // only hitEnd says whether more text could change the match
     boolean isWhole(String line) {
         return !layout.columnNames().isEmpty()
                 || layout.pattern()

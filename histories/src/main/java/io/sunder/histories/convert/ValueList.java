@@ -63,7 +63,7 @@ final class ValueList extends ClientLog {
                                 : sink -> sink.listedAsRead(name(), value));
             }
 
-            /** The console consumer ends with its count, which shows whether the list lacks lines. */
+            // The console consumer ends with its count, which shows whether the list lacks lines.
             private Optional<Entry> total(String notice) {
                 Matcher total = ConsoleConsumer.TOTAL.matcher(notice);
                 if (!total.matches()) {

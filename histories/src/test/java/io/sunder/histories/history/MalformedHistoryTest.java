@@ -244,9 +244,9 @@ class MalformedHistoryTest {
                 {"value":[["send",7,"x"]],"note":{"deep":[1]},"f":"send","type":"invoke","process":1,"time":0,"index":0}
 
                 {"index":5,"process":1,"type":"ok","f":"send","value":[["send","7",[9007199254740993,"x"]]]}
-                {"index":6,"time":3,"process":2,"type":"invoke","f":"poll","value":null}
-                {"index":7,"time":4,"process":2,"type":"ok","f":"poll","value":[["poll",{"7":[[9007199254740993,"x"]],"8":null,"9":[]}]]}
-                {"index":8,"time":4,"process":"nemesis","type":"info","f":"start","value":null}
+                {"index":6,"time":3,"process":"nemesis","type":"info","f":"start","value":null}
+                {"index":7,"time":3,"process":2,"type":"invoke","f":"poll","value":null}
+                {"index":8,"time":4,"process":2,"type":"ok","f":"poll","value":[["poll",{"7":[[9007199254740993,"x"]],"8":null,"9":[]}]]}
                 {"index":9,"time":4,"process":3,"type":"invoke","f":"debug","value":{"any":"thing"}}
                 {"index":10,"time":4,"process":3,"type":"ok","f":"debug","value":[null]}
                 {"index":11,"time":4,"process":4,"type":"invoke","f":"send","value":[["send","7",123456789012345678901234567890]]}

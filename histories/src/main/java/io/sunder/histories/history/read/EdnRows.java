@@ -143,12 +143,17 @@ final class EdnRows implements Closeable {
         }
     }
 
+    /** The maps of a vector are indented by one space, and nested ones by more. */
     private int startOfNextMap(int to) {
         int at = position + 1;
-        while (at < to && (buffer[at - 1] != '\n' || (buffer[at] != '{' && buffer[at] != '#'))) {
+        while (at < to && (buffer[at - 1] != '\n' || !startsMap(buffer[at] == ' ' ? at + 1 : at))) {
             at++;
         }
         return at;
+    }
+
+    private boolean startsMap(int at) {
+        return buffer[at] == '{' || buffer[at] == '#';
     }
 
     private void moveTo(int end) {

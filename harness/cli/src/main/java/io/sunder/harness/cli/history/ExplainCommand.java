@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         name = "explain",
         subcommands = {DumpCommand.class, SliceCommand.class},
         description = {
-            "Shows the events and messages behind an anomaly or a record, or what a client did.",
+            "Shows the events behind an anomaly, a record or a client.",
             "By default it explains the first violation, or else the allowed loss. It tells the story in a few lines, and then lists the events of the record with the faults and elections.",
             ""
         },

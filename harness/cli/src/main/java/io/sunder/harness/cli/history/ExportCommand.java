@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Exports a history as JSON Lines, EDN or CSV, its trace, or a table for analysis.",
+            "Exports a history, its trace, or a table of its records.",
             "The formats are jsonl (decompressed), edn (Jepsen's format) and csv (one line per record that was sent or read). Each can be imported again.",
             ""
         },

@@ -76,7 +76,7 @@ class ApplicationDiagnosisTest {
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             ~~                         | trace-limit-mb: 0 | remove 'trace-limit-mb: 0'
             ~, directory: /no/such~    | ~~                | /no/such does not exist
-            ~, input: {file: no.txt}~  | ~~                | no.txt cannot be read
+            ~, input: {file: no.txt}~  | ~~                | no.txt: there is no such file
             """)
     void aRunThatCannotWorkIsRejectedBeforeItStarts(String setting, String key, String error) {
         String text = YAML.formatted(setting) + key;
