@@ -4,6 +4,7 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import io.sunder.histories.history.MalformedEventException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -132,10 +133,10 @@ sealed interface LineColumns {
         /** Returns the cells of a row, or empty if its quotes do not pair. */
         private Optional<List<String>> cells(String row) {
             try {
-                List<String> cells = new ArrayList<>(
-                        row.isEmpty()
-                                ? List.of()
-                                : parser.ofSingleCsvRecord(row).getFields());
+                // A reader for each row would take a tenth of the time of an import.
+                List<String> cells = row.indexOf('"') < 0
+                        ? Arrays.asList(row.split(String.valueOf(separator), -1))
+                        : new ArrayList<>(parser.ofSingleCsvRecord(row).getFields());
                 cells.replaceAll(String::strip);
                 return Optional.of(cells);
             } catch (CsvParseException e) {

@@ -45,6 +45,9 @@ public final class BrokerLogs {
     /** The logs of a report to which none were added. */
     public static final BrokerLogs NONE = new BrokerLogs(Optional.empty(), ZoneOffset.UTC);
 
+    /** The parser expects a line that begins with a timestamp, but does not read it. */
+    private static final String STAMP = "[0] ";
+
     private static final int DETECTION_LINES = 1_000;
 
     /** A warning before a truncation. The groups are the partition, the offset and the high watermark. */
@@ -234,9 +237,8 @@ public final class BrokerLogs {
             loggedNodes.add(node);
             failed |= failures.add(node, line);
             long ms = Duration.between(start.orElseThrow(), line.time()).toMillis();
-            String stamp = "[" + line.time() + "] ";
             addUnobserved(node, ms, line.text());
-            parser.parse(node, ms, stamp + line.text(), stamp.length())
+            parser.parse(node, ms, STAMP + line.text(), STAMP.length())
                     .ifPresent(text -> lines.add(new LogLine(ms, "node-" + node, text)));
             known |= restarts.add(node, TimeUnit.MILLISECONDS.toNanos(ms), line.text());
             known |= leaders.add(node, ms, line.text()) || (!known && parser.isImportant(line.text()));

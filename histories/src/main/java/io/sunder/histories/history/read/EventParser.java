@@ -97,8 +97,8 @@ public final class EventParser {
     public EventParser(JsonMapper mapper, PartitionIds partitions, ValueIds values) {
         this.mapper = mapper;
         this.partitions = partitions;
-        this.plainJson = new PlainRows(PlainRows.Notation.JSON, partitions);
-        this.plainEdn = new PlainRows(PlainRows.Notation.EDN, partitions);
+        this.plainJson = new PlainRows(PlainRows.Notation.JSON, partitions, values);
+        this.plainEdn = new PlainRows(PlainRows.Notation.EDN, partitions, values);
         this.microOps = new MicroOps(partitions, values);
         this.replicaReads = new ReplicaReads(partitions, microOps);
     }

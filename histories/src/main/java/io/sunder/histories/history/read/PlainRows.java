@@ -4,13 +4,14 @@ import static io.sunder.histories.history.LineBuffer.ascii;
 
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
 /**
  * Parses the events that make up nearly all of a history directly from the bytes, several times faster than a JSON
  * parser. It accepts sends, polls and transactions exactly as a recorder writes them: no white space, the usual field
- * order, small integers and ASCII partition names. All other rows, valid or not, are left to {@link EventParser}.
+ * order, small integers and short ASCII strings. All other rows, valid or not, are left to {@link EventParser}.
  */
 final class PlainRows {
     /** The result for a row that does not have the expected layout. */
@@ -19,14 +20,16 @@ final class PlainRows {
     /** A number with this many digits always fits in a {@code long}. */
     private static final int MAX_DIGITS = 18;
 
+    private static final int MAX_STRING_BYTES = 1 << 10;
+
     private static final EventType[] TYPES = EventType.values();
     private static final OperationKind[] KINDS = {OperationKind.SEND, OperationKind.POLL, OperationKind.TXN};
 
     /** The tokens of an event in JSON or EDN. */
     static final class Notation {
-        static final Notation JSON = new Notation("\"%s\":", "\"%s\"", ",", ',', ':');
+        static final Notation JSON = new Notation("\"%s\":", "\"%s\"", ",", ',', ':', "null");
         /** The layout that Jepsen prints: commas only between the entries of a map, and integers as map keys. */
-        static final Notation EDN = new Notation(":%s ", ":%s", ", ", ' ', ' ');
+        static final Notation EDN = new Notation(":%s ", ":%s", ", ", ' ', ' ', "nil");
 
         private final byte[] index;
         private final byte[] time;
@@ -36,6 +39,8 @@ final class PlainRows {
         private final byte[] value;
         private final byte[] producer;
         private final byte[] late;
+        private final byte[] clientId;
+        private final byte[] none;
         private final byte[] send;
         private final byte[] poll;
         private final byte[][] types;
@@ -44,7 +49,9 @@ final class PlainRows {
         private final char betweenElements;
         private final char afterKey;
 
-        private Notation(String name, String token, String betweenFields, char betweenElements, char afterKey) {
+        private Notation(
+                String name, String token, String betweenFields, char betweenElements, char afterKey, String none) {
+            this.none = ascii(none);
             index = ascii("{" + name.formatted("index"));
             time = ascii(betweenFields + name.formatted("time"));
             process = ascii(betweenFields + name.formatted("process"));
@@ -53,6 +60,7 @@ final class PlainRows {
             value = ascii(betweenFields + name.formatted("value") + "[");
             producer = ascii(betweenFields + name.formatted("producer"));
             late = ascii(betweenFields + name.formatted("late"));
+            clientId = ascii(betweenFields + name.formatted("client-id"));
             send = ascii("[" + token.formatted("send") + betweenElements);
             poll = ascii("[" + token.formatted("poll"));
             types = tokens(token, Arrays.stream(TYPES).map(EventType::json));
@@ -69,11 +77,14 @@ final class PlainRows {
 
     private final Notation notation;
     private final PartitionIds partitions;
+    private final ValueIds values;
     private byte[] bytes = {};
     private int position;
     private long number;
+    private String string = "";
 
-    PlainRows(Notation notation, PartitionIds partitions) {
+    PlainRows(Notation notation, PartitionIds partitions, ValueIds values) {
+        this.values = values;
         this.notation = notation;
         this.partitions = partitions;
     }
@@ -89,7 +100,8 @@ final class PlainRows {
     int read(byte[] buffer, int from, Event event) {
         bytes = buffer;
         position = from;
-        boolean plain = head(event) && microOps(event) && accept(']') && producer(event) && accept('}');
+        boolean plain =
+                head(event) && microOps(event) && accept(']') && producer(event) && clientId(event) && accept('}');
         return plain ? position : DECLINED;
     }
 
@@ -107,6 +119,16 @@ final class PlainRows {
             valid = number();
             event.lateNanos = number;
         }
+        return valid;
+    }
+
+    /** Parses the optional {@code client-id}, which every send of an imported log has. */
+    private boolean clientId(Event event) {
+        if (!accept(notation.clientId)) {
+            return true;
+        }
+        boolean valid = string();
+        event.clientId = string;
         return valid;
     }
 
@@ -153,12 +175,12 @@ final class PlainRows {
         long offset = Event.UNKNOWN_OFFSET;
         boolean acknowledged = accept('[');
         if (acknowledged) {
-            if (!number() || !accept(notation.betweenElements)) {
+            if (!offset() || !accept(notation.betweenElements)) {
                 return false;
             }
             offset = number;
         }
-        if (!number() || (acknowledged && !accept(']'))) {
+        if (!value() || (acknowledged && !accept(']'))) {
             return false;
         }
         event.addSend(partition, offset, number);
@@ -195,11 +217,11 @@ final class PlainRows {
         }
         boolean more = !accept(']');
         while (more) {
-            if (!accept('[') || !number() || !accept(notation.betweenElements)) {
+            if (!accept('[') || !offset() || !accept(notation.betweenElements)) {
                 return false;
             }
             long offset = number;
-            if (!number() || !accept(']')) {
+            if (!value() || !accept(']')) {
                 return false;
             }
             event.addRecord(offset, number);
@@ -231,6 +253,35 @@ final class PlainRows {
         }
         position = quoted ? end + 1 : end;
         return partitions.id(bytes, start, end - start, hash);
+    }
+
+    private boolean offset() {
+        number = Event.UNKNOWN_OFFSET;
+        return (bytes[position] == 'n' && accept(notation.none)) || number();
+    }
+
+    /** Parses the value of a record into its id. */
+    private boolean value() {
+        if (bytes[position] != '"') {
+            return number();
+        }
+        boolean valid = string();
+        number = valid ? values.ofString(string) : 0;
+        return valid;
+    }
+
+    private boolean string() {
+        if (!accept('"')) {
+            return false;
+        }
+        int start = position;
+        for (; bytes[position] != '"'; position++) {
+            if (bytes[position] < ' ' || bytes[position] == '\\' || position - start > MAX_STRING_BYTES) {
+                return false;
+            }
+        }
+        string = new String(bytes, start, position++ - start, StandardCharsets.ISO_8859_1);
+        return true;
     }
 
     private boolean number() {

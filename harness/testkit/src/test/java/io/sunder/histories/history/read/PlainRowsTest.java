@@ -87,6 +87,22 @@ class PlainRowsTest {
     }
 
     @Test
+    void importedListsUseTheFastPath() throws IOException {
+        String history = """
+                {"index":0,"time":0,"process":1,"type":"invoke","f":"send","value":[["send","t-0","a b"]],"client-id":"x"}
+                {"index":1,"time":0,"process":1,"type":"ok","f":"send","value":[["send","t-0",[null,"a b"]]]}
+                {"index":2,"time":0,"process":2,"type":"invoke","f":"poll","value":[["poll"]]}
+                {"index":3,"time":0,"process":2,"type":"ok","f":"poll","value":[["poll",{"t-0":[[null,"a b"],[4,"7"]]}]]}
+                """;
+        assertEquals(4, plain(history));
+        SplittableRandom random = new SplittableRandom(22);
+        assertSame(history);
+        for (int i = 0; i < TRIES / 5; i++) {
+            assertSame(Damage.tokens(history, random));
+        }
+    }
+
+    @Test
     void jepsenPollResultsUseTheFastPath() throws IOException {
         String invoked = "{:index 0, :time 7, :type :invoke, :process 3, :f :poll, :value [[:poll]]}\n";
         String polled = "[[:poll {5 [[0 10] [2 11]], 6 [[3 12]], \"a-0\" []}]]";
