@@ -13,11 +13,13 @@ import io.sunder.histories.convert.HistoryImport;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.verdict.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Locates and writes the HTML report of a history, which may or may not be in a run directory. */
 public final class ReportFile {
@@ -36,7 +38,7 @@ public final class ReportFile {
     }
 
     /** Returns the run directory that contains a history, if any. */
-    private static Optional<RunDirectory> runOf(Path history) {
+    static Optional<RunDirectory> runOf(Path history) {
         return Optional.of(RunDirectory.of(history.resolveSibling("")))
                 .filter(run ->
                         run.history().endsWith(String.valueOf(history.getFileName())) && Files.exists(run.scenario()));
@@ -55,7 +57,7 @@ public final class ReportFile {
 
     /** Checks a history, writes its report, and returns the report's path. */
     public static Path write(Path history, Path report) {
-        return write(HistorySource.of(history), Optional.empty(), List.of(), report);
+        return write(HistorySource.of(history), Optional.empty(), List.of(), _ -> report);
     }
 
     /**
@@ -63,9 +65,13 @@ public final class ReportFile {
      * local zone unless they name one.
      *
      * @param arguments if the file is temporary, the shell words with which a command obtains it again
+     * @param report chooses the file to write
      */
     public static Path write(
-            HistorySource source, Optional<String> arguments, List<HistorySource> brokerLogs, Path report) {
+            HistorySource source,
+            Optional<String> arguments,
+            List<HistorySource> brokerLogs,
+            Function<Verdict, Path> report) {
         Path history = source.file()
                 .filter(file -> !Files.isDirectory(file))
                 .orElseThrow(() -> source.error(0, "is neither a history file nor a run directory"));
@@ -80,7 +86,7 @@ public final class ReportFile {
                                 .flatMap(HistoryHeader::started)
                                 .or(() -> HistoryImport.started(HistorySource.of(history))),
                         ZoneId.systemDefault());
-        return write(checked, preparation, history, arguments, logs, report);
+        return write(checked, preparation, history, arguments, logs, report.apply(checked.verdict()));
     }
 
     /** Writes the report of server logs for which there is no history, and returns its path. */

@@ -329,7 +329,7 @@ class BrokerLogsTest {
                 HistorySource.of(history),
                 Optional.empty(),
                 logs.stream().map(HistorySource::of).toList(),
-                folder.resolve("report.html")));
+                _ -> folder.resolve("report.html")));
 
         assertThat(page).contains("data-tone=\"unknown\"", "truncated 25 \u2192 20 at 7.5");
         JsonNode data = data(page);

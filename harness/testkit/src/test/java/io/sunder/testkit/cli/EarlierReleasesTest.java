@@ -92,6 +92,18 @@ class EarlierReleasesTest {
     }
 
     @Test
+    void aStoredVerdictThatDiffersIsNamedAndKept() throws IOException {
+        copy(FIRST);
+        assertThat(Invocation.of(directory, "check " + run()).output()).doesNotContain("has stored");
+        Path stored = run().resolve("verdict.json");
+        Files.writeString(stored, Files.readString(stored).replaceFirst("\"invalid\"", "\"valid\""));
+        Files.writeString(run().resolve("report.html"), "the stored report");
+        Invocation.of(directory, "check " + run()).expect(ExitCode.INVALID, "has stored the verdict valid");
+        Invocation.of(directory, "report " + run()).expect(ExitCode.VALID, "rechecked.html");
+        assertThat(run().resolve("report.html")).hasContent("the stored report");
+    }
+
+    @Test
     void aHuntIsMerged() throws IOException {
         copy(FIRST);
         assertThat(Invocation.of(directory, "merge ~hunt --folder ~merged").output())

@@ -14,6 +14,7 @@ import io.sunder.harness.io.console.Console.Verbosity;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.report.TerminalTimeline;
 import io.sunder.harness.report.TerminalVerdict;
+import io.sunder.harness.runner.StoredVerdict;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -46,7 +47,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
         subcommands = CheckClientCommand.class,
         description = {
             "Checks saved histories, or the logs of other tools.",
-            "Reads JSON Lines, Jepsen's EDN, the formats of 'sunder import', zip and tar, plain or compressed with gzip or zstd. The verdict depends only on the file and the trace next to it, so it equals that of the run.",
+            "Reads JSON Lines, Jepsen's EDN, the formats of 'sunder import', zip and tar, plain or compressed with gzip or zstd. The verdict depends only on the file and the trace next to it, so it equals that of the run, unless the rules have changed since.",
             ""
         },
         footer = {
@@ -149,6 +150,7 @@ public final class CheckCommand implements Callable<Integer> {
                     clues.addAll(Clues.of(checked.verdict(), checked.history(), checked.trace(), run));
                 }
             });
+            StoredVerdict.difference(source, verdict).ifPresent(text -> System.err.println("sunder: note: " + text));
             print(verdict, clues, input.arguments());
             return ExitCode.of(Decision.of(verdict));
         } catch (HistoryException e) {

@@ -2,6 +2,7 @@ package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.runner.ReportFile;
+import io.sunder.harness.runner.StoredVerdict;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import java.nio.file.Path;
@@ -52,9 +53,11 @@ record HistoryInput(
                 : Path.of(beside + ".require.html");
         Optional<String> subject = Optional.of(arguments.orElse("-")).filter(words -> temporary);
         return ReportFile.write(
-                history,
-                subject,
-                brokerLogs.stream().map(HistoryInput::inFile).toList(),
-                output.orElseGet(() -> ReportFile.requireOwn(usual)));
+                history, subject, brokerLogs.stream().map(HistoryInput::inFile).toList(), verdict -> {
+                    Optional<String> difference = StoredVerdict.difference(history, verdict);
+                    difference.ifPresent(text -> System.err.println("sunder: note: " + text));
+                    return output.orElseGet(() -> ReportFile.requireOwn(
+                            (difference.isPresent() && !temporary) ? usual.resolveSibling("rechecked.html") : usual));
+                });
     }
 }
