@@ -1,5 +1,7 @@
 package io.sunder.histories.spark;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.check.MultiPassCheck.Pass;
 import io.sunder.histories.check.MultiPassCheck.PassResult;
@@ -35,7 +37,11 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class SparkCheck {
     /** Serializes the data exchanged between driver and tasks, which is not {@link Serializable}. */
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            // Some results omit an empty list.
+            .withConfigOverride(
+                    List.class, lists -> lists.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
+            .build();
 
     private final JavaSparkContext spark;
     private final Broadcast<SerializableConfiguration> settings;
