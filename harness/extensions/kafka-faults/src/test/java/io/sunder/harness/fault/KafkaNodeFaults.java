@@ -125,7 +125,8 @@ public abstract class KafkaNodeFaults {
             assertEquals(latest, cluster.node(id).incarnation().target());
         }
         assertTrue(witness.contains("Kafka version: 4.4.0"), witness);
-        assertTrue(metadataVersion() > before, witness);
+        // The broker that answers may not have applied the change yet.
+        await().alias(witness).atMost(SOON).until(() -> metadataVersion() > before);
         write();
         assertEquals(written, end());
     }
