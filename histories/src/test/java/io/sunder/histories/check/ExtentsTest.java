@@ -138,20 +138,20 @@ class ExtentsTest {
     }
 
     @Test
-    void theCauseOfAnExcusedLossIsTheElectionThatExcusesIt() throws IOException {
+    void theCauseOfAnExcusedLossIsTheElectionThatLostTheRecord() throws IOException {
         events.add(
                 "{'format':'sunder-history/1','run':'r','seed':1,'target':'none','contract':{'unclean-leader-election':true,'min-insync-replicas':1}}"
                         .replace('\'', '"'));
         isr = "[1,2]";
         role(0, 1, "leader", 0, 0);
         acknowledge(1, 0);
-        // This election is clean, so it excuses nothing.
+        // This election is clean, so only the next one excuses the loss.
         role(2, 2, "leader", 1, 0);
         isr = "[3]";
         role(4, 3, "leader", 2, 0);
         read(25, "[9,900]");
         assertEquals(
-                List.of(3),
+                List.of(2),
                 lost().get(0).causes().stream().map(Extent.Cause::broker).toList());
     }
 

@@ -7,6 +7,7 @@ import io.sunder.histories.check.rule.Excuse.Permission;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventTimes;
+import io.sunder.histories.check.timeline.OffsetLineage;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
@@ -41,7 +42,8 @@ import java.util.stream.Stream;
  *
  * <p>The cause of an excused finding is the election that its excuse holds. That of any other is searched among the
  * same elections: a loss becomes final with the first leader whose log ends at or before the offset, because all other
- * replicas then truncate to that log (KIP-101).
+ * replicas then truncate to that log (KIP-101). An {@link OffsetLineage} corrects a cause that has only removed
+ * another record at the same offset.
  */
 public final class AnomalyLocations {
 
@@ -174,6 +176,9 @@ public final class AnomalyLocations {
                     writtenEvent,
                     times.time(writtenEvent),
                     times.time(place.lastEvent));
+            if (kind.isLoss() || kind == AnomalyKind.NONMONOTONIC_POLL) {
+                decisive = decisive.map(cause -> corrected(cause, causes, place, records, times));
+            }
             byCause.computeIfAbsent(decisive, cause -> new ArrayList<>()).add(place);
         }
         List<Extent> extents = new ArrayList<>();
@@ -229,6 +234,21 @@ public final class AnomalyLocations {
         return extents;
     }
 
+    /** Returns the election that lost a finding's record, if a cause has only removed another one at its offset. */
+    private Cause corrected(Cause cause, Causes causes, FindingPlace place, Records records, EventTimes times) {
+        int row = kind.isLoss() && place.value.isPresent() ? records.rowOf(place.value.getAsLong()) : Records.NONE;
+        boolean sent = row != Records.NONE && records.sent(row);
+        return new OffsetLineage(place.lastOffset, causes.reports, causes.cuts)
+                .insteadOf(
+                        cause,
+                        times.time(sent ? records.invoked(row) : place.firstEvent),
+                        times.time(sent ? records.firstSeen(row) : place.firstEvent),
+                        sent,
+                        times.time(place.lastEvent))
+                .map(causes.elections::get)
+                .orElse(cause);
+    }
+
     /** The last copy of a lost record may be truncated after the loss is detected. A regression has no later cause. */
     private boolean mayHaveLaterCause() {
         return kind != AnomalyKind.HIGH_WATERMARK_REGRESSION && kind.guarantee() != Guarantee.MONOTONIC_READS;
@@ -248,6 +268,7 @@ public final class AnomalyLocations {
 
     /** Finds the elections and truncations of one partition that caused a finding. */
     private static final class Causes {
+        private final List<ReplicaReport> reports;
         private final List<ReplicaReport> roles;
         private final List<LogTruncation> cuts;
         private final PartitionTimeline leaders;
@@ -256,6 +277,7 @@ public final class AnomalyLocations {
 
         Causes(PartitionTimeline leaders, ReplicaTimeline timeline) {
             String partition = leaders.name();
+            this.reports = timeline.of(partition);
             this.roles = timeline.roles(partition);
             this.cuts = timeline.truncations(partition);
 
@@ -391,7 +413,7 @@ public final class AnomalyLocations {
                 boolean ofLaterEpoch = decisive.election()
                         && cause.broker() == decisive.broker()
                         && cause.timeNanos() > decisive.timeNanos();
-                if (cause.timeNanos() >= writtenNanos
+                if (cause.timeNanos() >= (decisive.election() ? writtenNanos : decisive.timeNanos())
                         && !ofLaterEpoch
                         && highest >= first
                         && cut.removes(first, highest)) {
