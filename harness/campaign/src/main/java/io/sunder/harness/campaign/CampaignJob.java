@@ -26,7 +26,7 @@ record CampaignJob(CampaignSources sources, Set<RunKey> planned, ResultFile jour
         Scenario scenario = run.settings().scenario();
         String defects = scenario.cluster().properties().getOrDefault(BuiltInBroker.DEFECT_PROPERTY, "");
         return new Origin(
-                scenario.name() + " " + scenario.target() + " " + defects, 0, scenario.seed(), scenario.seed());
+                scenario.name() + " " + scenario.namedTarget() + " " + defects, 0, scenario.seed(), scenario.seed());
     }
 
     @Override

@@ -99,7 +99,7 @@ final class CampaignSources {
         RunSettings settings = Objects.requireNonNull(byName.get(scenario));
         List<String> programs =
                 new ArrayList<>(TestedBuild.of(settings.scenario()).unidentified());
-        boolean isRelease = Target.parse(settings.scenario().target()) instanceof ApacheKafka.Release
+        boolean isRelease = settings.scenario().target() instanceof ApacheKafka.Release
                 && settings.images().kafka().isEmpty();
         if (settings.runtime().mayUseImages() && !isRelease) {
             programs.add("the nodes' image");
@@ -117,7 +117,7 @@ final class CampaignSources {
 
     Stream<Target> targets() {
         return byName.values().stream()
-                .map(settings -> Target.parse(settings.scenario().target()))
+                .map(settings -> settings.scenario().target())
                 .distinct();
     }
 

@@ -245,7 +245,7 @@ class ArgumentsTest {
         assertEquals(7, printed.seed());
         assertEquals(5, printed.faults().size());
         assertEquals(35, printed.limits().time().toSeconds());
-        assertEquals("kafka:4.3.1", printed.target());
+        assertEquals("kafka:4.3.1", printed.target().toString());
         assertTrue(sunder("run", "defect-kip-101", "--print").output().contains("\n# "), "comments stay");
     }
 

@@ -178,8 +178,7 @@ public final class Validation {
         }
         String reason = "before Kafka 3.9.1, SASL does not work on the Java that runs Sunder; ";
         boolean hasOldNodes = Stream.concat(
-                        Stream.of(Target.parse(scenario.target())),
-                        scenario.faultSupport().additionalTargets().stream())
+                        Stream.of(scenario.target()), scenario.faultSupport().additionalTargets().stream())
                 .anyMatch(target -> target instanceof ApacheKafka kafka
                         && kafka.expectedVersion().filter(HAS_OLD_SASL).isPresent());
         if (hasOldNodes && runtime.usesSundersJava()) {

@@ -1,13 +1,13 @@
 package io.sunder.harness.scenario;
 
 import io.sunder.harness.broker.InheritedSetting;
+import io.sunder.harness.broker.NamedTarget;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Security;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.cluster.RemoteStore;
-import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.PossibleEffects;
@@ -43,7 +43,7 @@ import org.apache.kafka.common.config.types.Password;
  *
  * @param name the name, which is also the scenario's directory in the store
  * @param about a one-paragraph description
- * @param target the system under test, in the syntax of {@code --target}
+ * @param namedTarget the name of the {@link #target}
  * @param seed the seed of all randomness in the run
  * @param requirements what must hold even though the configuration does not guarantee it
  * @param schedule the faults, the steps between them, and the names of their nodes
@@ -53,7 +53,7 @@ import org.apache.kafka.common.config.types.Password;
 public record Scenario(
         String name,
         String about,
-        String target,
+        NamedTarget namedTarget,
         ClusterSettings cluster,
         List<TopicSpec> topics,
         WorkloadSettings workload,
@@ -65,6 +65,11 @@ public record Scenario(
         ExpectedVerdict expected) {
     public Scenario {
         topics = List.copyOf(topics);
+    }
+
+    /** Returns the system under test, or throws as {@link Target#parse}. */
+    public Target target() {
+        return namedTarget.resolve();
     }
 
     /** Returns the faults of the schedule, without its waits and heals. */
@@ -310,12 +315,7 @@ public record Scenario(
 
     /** Returns whether a run needs a runtime for its nodes, as it does unless the target is an existing cluster. */
     public boolean startsNodes() {
-        try {
-            return Target.parse(target()).existingCluster().isEmpty();
-        } catch (IllegalArgumentException | ClusterException | ScenarioException e) {
-            // A replay may still replace a target that no longer exists. Otherwise the run reports the error.
-            return true;
-        }
+        return !namedTarget.isExistingCluster();
     }
 
     /** Returns whether the scenario has or draws a fault that only a simulation can inject. */
@@ -473,7 +473,7 @@ public record Scenario(
     }
 
     public Scenario withTarget(String target) {
-        return copy(draft -> draft.target = target);
+        return copy(draft -> draft.target = new NamedTarget(target));
     }
 
     public Scenario withCluster(ClusterSettings cluster) {
@@ -555,7 +555,7 @@ public record Scenario(
     /** The components that a copy can change, initially those of this scenario. */
     private final class Draft {
         String name = name();
-        String target = target();
+        NamedTarget target = namedTarget();
         ClusterSettings cluster = cluster();
         List<TopicSpec> topics = topics();
         WorkloadSettings workload = workload();

@@ -1,6 +1,7 @@
 package io.sunder.harness.scenario;
 
 import io.sunder.harness.broker.BootstrapTarget;
+import io.sunder.harness.broker.NamedTarget;
 import io.sunder.harness.broker.Security;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.error.ScenarioException;
@@ -93,7 +94,7 @@ public final class ScenarioFile {
      * not reach another topic of that name.
      */
     private static Scenario withUniqueTopics(Scenario scenario, YamlValue root, boolean ofLibrary) {
-        if (!scenario.target().startsWith(BootstrapTarget.PREFIX)) {
+        if (scenario.startsNodes()) {
             return scenario;
         }
         Set<String> named = new HashSet<>();
@@ -167,7 +168,7 @@ public final class ScenarioFile {
         Scenario scenario = new Scenario(
                 name.orElseThrow(),
                 file.text("about", "").strip(),
-                target(file.required("target")),
+                new NamedTarget(target(file.required("target"))),
                 cluster,
                 topics.orElseThrow(),
                 workload.orElseThrow(),

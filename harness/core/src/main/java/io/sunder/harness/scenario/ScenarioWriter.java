@@ -146,7 +146,7 @@ public final class ScenarioWriter {
                 "about",
                 YamlMapping.unless("", scenario.about()),
                 "target",
-                scenario.target(),
+                scenario.namedTarget().name(),
                 "brokers",
                 cluster.brokers(),
                 "controllers",

@@ -1,6 +1,5 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.broker.Target;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.io.yaml.YamlValue;
@@ -73,9 +72,9 @@ final class TestSettings {
         boolean namesTopics =
                 annotation.topics().length > 0 || written.at(List.of("topics")).isPresent();
         Scenario scenario = withClientTopics(read, annotation, namesTopics)
-                .withTarget(Target.parse(read.target()).toString())
+                .withTarget(read.target().toString())
                 .withSeed(seed);
-        VacuousParts.refuse(scenario, Target.parse(scenario.target()), true);
+        VacuousParts.refuse(scenario, scenario.target(), true);
         Map<String, String> images = new HashMap<>();
         for (String kind : List.of("kafka", "target-broker", "toxiproxy")) {
             parameter.apply("sunder.image." + kind).ifPresent(image -> images.put(kind, image));

@@ -113,7 +113,7 @@ class TestSettingsTest {
     void defaultsToThreeKafkaBrokersAndNoFaults() {
         RunSettings settings = of(Plain.class, PLAIN, Map.of());
 
-        assertEquals("kafka:4.4.0", settings.scenario().target());
+        assertEquals("kafka:4.4.0", settings.scenario().namedTarget().name());
         assertEquals(3, settings.cluster().brokers());
         assertEquals("OrdersTest.loses", settings.scenario().name());
         assertEquals(0, settings.scenario().faults().size());
@@ -125,7 +125,7 @@ class TestSettingsTest {
         RunSettings settings = of(OneBroker.class, PLAIN, Map.of());
 
         assertEquals(1, settings.scenario().topics().get(0).replicationFactor());
-        assertEquals("target-broker", settings.scenario().target());
+        assertEquals("target-broker", settings.scenario().namedTarget().name());
     }
 
     @Test
@@ -175,13 +175,14 @@ class TestSettingsTest {
     void aScenarioKeepsItsFaultsOnAnotherTarget() {
         RunSettings settings = of(Quickstart.class, PLAIN, Map.of());
 
-        assertEquals("kafka:4.3.1", settings.scenario().target());
+        assertEquals("kafka:4.3.1", settings.scenario().namedTarget().name());
         assertTrue(settings.scenario().faults().size() > 1);
         assertEquals(
                 "target-broker",
                 of(Quickstart.class, PLAIN, Map.of("sunder.target", "target-broker"))
                         .scenario()
-                        .target());
+                        .namedTarget()
+                        .name());
     }
 
     @Test

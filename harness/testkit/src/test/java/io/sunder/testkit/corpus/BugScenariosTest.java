@@ -38,7 +38,7 @@ class BugScenariosTest {
         Map<List<?>, Set<String>> tickets = BugScenario.all()
                 .collect(Collectors.groupingBy(
                         one -> List.of(
-                                one.scenario().target(),
+                                one.scenario().namedTarget().name(),
                                 Set.copyOf(one.bug().anomalies()),
                                 one.bug().step().pattern(),
                                 one.bug().error().map(Pattern::pattern)),
@@ -51,7 +51,7 @@ class BugScenariosTest {
     @MethodSource(ALL)
     void theTestedReleaseIsAmongTheAffectedOnes(BugScenario one) {
         String tested = one.replaysExactly()
-                ? one.scenario().target()
+                ? one.scenario().namedTarget().name()
                 : one.scenario().workload().get(Workload.CLIENT);
 
         assertThat(one.bug().releases()).contains(tested.substring(tested.indexOf(':') + 1));

@@ -39,7 +39,7 @@ class DefectScenariosTest {
             PlantedDefect defect = byScenario.get(name);
             assertTrue(byScenario.containsKey(name), name);
             Scenario scenario = ScenarioFile.parse(name, defect.scenarioText().orElseThrow());
-            assertEquals("target-broker", scenario.target(), name);
+            assertEquals("target-broker", scenario.namedTarget().name(), name);
             assertEquals("valid", scenario.expect(), name);
             assertFalse(scenario.cluster().properties().containsKey("sunder.defect"), name);
         }

@@ -1,6 +1,5 @@
 package io.sunder.harness.campaign.runs;
 
-import io.sunder.harness.broker.Target;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.trust.Seal;
@@ -63,7 +62,7 @@ public record JobIdentity(
             }
         });
         return new JobIdentity(
-                Target.parse(scenario.target()).toString(),
+                scenario.target().toString(),
                 TestedBuild.of(scenario).checksum(),
                 run.runtime().name(),
                 run.engine().getClass().getSimpleName(),

@@ -40,8 +40,7 @@ public record TestedBuild(String checksum, List<String> unidentified) {
     public static TestedBuild of(Scenario scenario) {
         Stream<Target> upgrades = scenario.faultSupport().additionalTargets().stream();
         TestedBuild cluster = of(
-                Stream.concat(Stream.of(Target.parse(scenario.target())), upgrades)
-                        .toList(),
+                Stream.concat(Stream.of(scenario.target()), upgrades).toList(),
                 scenario.workload().get(Workload.CLIENT));
         return scenario.workload().application().map(cluster::with).orElse(cluster);
     }

@@ -30,7 +30,7 @@ final class RemovableSettings {
 
     RemovableSettings(Scenario scenario) {
         ClusterSettings cluster = scenario.cluster();
-        Target target = Target.parse(scenario.target());
+        Target target = scenario.target();
         Map<String, String> fixed = new HashMap<>(cluster.properties());
         // The properties of an existing cluster give access to it.
         fixed.keySet()

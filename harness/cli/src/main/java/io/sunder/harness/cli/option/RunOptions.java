@@ -177,7 +177,7 @@ public final class RunOptions {
     public static void review(Scenario scenario, boolean ownClients) {
         Target tested;
         try {
-            tested = Target.parse(scenario.target());
+            tested = scenario.target();
         } catch (IllegalArgumentException e) {
             return; // reported together with the other settings of the cluster
         }

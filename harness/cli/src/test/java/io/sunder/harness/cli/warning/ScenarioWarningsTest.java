@@ -2,7 +2,6 @@ package io.sunder.harness.cli.warning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.broker.Target;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.verdict.Warning;
@@ -27,7 +26,7 @@ class ScenarioWarningsTest {
     }
 
     private static List<String> warnings(Scenario scenario) {
-        return ScenarioWarnings.of(scenario, Target.parse(scenario.target())).stream()
+        return ScenarioWarnings.of(scenario, scenario.target()).stream()
                 .map(Warning::text)
                 .toList();
     }

@@ -1,6 +1,5 @@
 package io.sunder.harness.run.part;
 
-import io.sunder.harness.broker.Target;
 import io.sunder.harness.run.phase.ActiveRun;
 import io.sunder.harness.run.phase.RunPart;
 import io.sunder.harness.scenario.Scenario;
@@ -93,7 +92,7 @@ public final class CoordinatorQueries {
                 && Stream.of(ApiKeys.DESCRIBE_PRODUCERS, ApiKeys.LIST_TRANSACTIONS, ApiKeys.DESCRIBE_TRANSACTIONS)
                         .allMatch(supported)) {
             // On an existing cluster, the offsets topic also has the transactions of other applications.
-            boolean shared = Target.parse(scenario.target()).existingCluster().isPresent();
+            boolean shared = !scenario.startsNodes();
             recordOpenTransactions(Stream.concat(
                             partitions.stream(), (shared ? List.<TopicPartition>of() : offsetsPartitions()).stream())
                     .toList());

@@ -1,7 +1,6 @@
 package io.sunder.harness.run.plan;
 
 import io.sunder.harness.broker.ApacheKafka;
-import io.sunder.harness.broker.Target;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.CacheDirectory;
@@ -67,7 +66,7 @@ public final class ClientChoice {
     /** Returns the target, if the client is {@link #OF_TARGET} and the target has one. */
     public static Optional<ApacheKafka> owner(Scenario scenario) {
         return scenario.workload().get(Workload.CLIENT).equals(OF_TARGET)
-                        && Target.parse(scenario.target()) instanceof ApacheKafka kafka
+                        && scenario.target() instanceof ApacheKafka kafka
                 ? Optional.of(kafka)
                 : Optional.empty();
     }
@@ -85,7 +84,7 @@ public final class ClientChoice {
         Workload workload = scenario.workload().kind();
         requireSupported(client);
         if (client.equals(OF_TARGET) && owner(scenario).isEmpty()) {
-            throw invalidClient(client, "the target " + scenario.target() + " has no kafka-clients; use 'java'");
+            throw invalidClient(client, "the target " + scenario.namedTarget() + " has no kafka-clients; use 'java'");
         }
         if (workload.needsShareConsumer()
                 && (isCommand(client)

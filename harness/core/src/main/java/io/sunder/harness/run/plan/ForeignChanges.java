@@ -1,6 +1,5 @@
 package io.sunder.harness.run.plan;
 
-import io.sunder.harness.broker.BootstrapTarget;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.PossibleEffects;
@@ -22,12 +21,12 @@ public final class ForeignChanges {
 
     /** Returns a privilege for each change. Each names the cluster, so that a consent holds for no other. */
     public static List<Privilege> of(Scenario scenario) {
-        if (!scenario.target().startsWith(BootstrapTarget.PREFIX)) {
+        if (scenario.startsNodes()) {
             return List.of();
         }
         List<Privilege> found = new ArrayList<>();
         BiConsumer<String, String> add = (origin, change) ->
-                found.add(new Privilege(Privilege.Kind.CHANGE, origin, change + " in " + scenario.target()));
+                found.add(new Privilege(Privilege.Kind.CHANGE, origin, change + " in " + scenario.namedTarget()));
         List<String> created = new ArrayList<>();
         for (TopicSpec topic : scenario.topics()) {
             if (topic.existing()) {

@@ -1,6 +1,5 @@
 package io.sunder.harness.run.plan;
 
-import io.sunder.harness.broker.Target;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.scenario.Scenario;
 import java.util.ArrayList;
@@ -37,8 +36,7 @@ public record Mismatch(String problem, Optional<Remedy> remedy) {
         if (!lines.isEmpty()) {
             throw new ScenarioException(
                     scenario.name(),
-                    "cannot be run on " + Target.parse(scenario.target()) + ":\n        "
-                            + String.join("\n        ", lines));
+                    "cannot be run on " + scenario.target() + ":\n        " + String.join("\n        ", lines));
         }
     }
 }

@@ -68,7 +68,7 @@ public final class Privileges {
     }
 
     private void addScenario(Scenario scenario) {
-        Privilege.ofTarget("target", scenario.target()).ifPresent(found::add);
+        Privilege.ofTarget("target", scenario.namedTarget().name()).ifPresent(found::add);
         new TreeMap<>(scenario.cluster().images()).values().forEach(this::addImage);
         addSettings("properties", scenario.cluster().properties());
         scenario.cluster().jvm().options().forEach(option -> add(Kind.PROGRAM, "jvm, options", option));

@@ -57,7 +57,7 @@ public final class RunHeader {
         HistoryHeader header = new HistoryHeader(
                 scenario.name() + "/" + directory.path().getFileName(),
                 scenario.seed(),
-                scenario.target(),
+                scenario.namedTarget().name(),
                 common,
                 scenario.requirements()
                         .allowingMissingEvidence(scenario.limits().allowMissingEvidence()),

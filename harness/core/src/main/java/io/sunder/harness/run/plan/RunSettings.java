@@ -131,7 +131,7 @@ public record RunSettings(
      * @throws IllegalArgumentException with a user-facing message if the specification is invalid
      */
     public ClusterSpec cluster() {
-        Target target = Target.parse(scenario.target());
+        Target target = scenario.target();
         Map<String, String> properties = new HashMap<>();
         if (scenario.cluster().defaults() == Defaults.KAFKA) {
             properties.putAll(KafkaConfiguration.kafkaDefaults());
@@ -153,7 +153,7 @@ public record RunSettings(
 
     /** Throws a {@link ScenarioException} that suggests a correction for each misspelt node property. */
     public void requireKnownProperties() {
-        List<Target> targets = new ArrayList<>(List.of(Target.parse(scenario.target())));
+        List<Target> targets = new ArrayList<>(List.of(scenario.target()));
         targets.addAll(scenario.faultSupport().additionalTargets());
         List<String> problems =
                 PropertyNames.misspelt(targets, scenario.cluster().properties().keySet());
@@ -210,6 +210,6 @@ public record RunSettings(
 
     /** Normalizes the target, so that {@code kafka} equals {@code kafka:4.4.0}. */
     private static Scenario withNormalizedTarget(Scenario scenario) {
-        return scenario.withTarget(Target.parse(scenario.target()).toString());
+        return scenario.withTarget(scenario.target().toString());
     }
 }

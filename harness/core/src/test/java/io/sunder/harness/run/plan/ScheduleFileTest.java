@@ -116,7 +116,7 @@ class ScheduleFileTest {
     void recordsTargetReplicaAssignmentAndSettings() {
         RecordedSchedule schedule = written(new LinkEngine.Program(Path.of("/opt/toxiproxy-server")));
 
-        assertEquals("kafka:4.4.0", schedule.concrete().target());
+        assertEquals("kafka:4.4.0", schedule.concrete().target().toString());
         assertEquals(
                 List.of(List.of(2, 3, 1)), schedule.concrete().topics().get(0).replicas());
         assertEquals("KIP-101", schedule.concrete().cluster().properties().get("sunder.defect"));

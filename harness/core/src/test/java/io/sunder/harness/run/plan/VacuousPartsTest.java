@@ -2,7 +2,6 @@ package io.sunder.harness.run.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.broker.Target;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -17,7 +16,7 @@ class VacuousPartsTest {
     private static List<String> refusal(String yaml, boolean ownClients) {
         Scenario scenario = ScenarioFile.parse("s.yaml", yaml.replaceAll("\\bP\\b", "orders-0"));
         try {
-            VacuousParts.refuse(scenario, Target.parse(scenario.target()), ownClients);
+            VacuousParts.refuse(scenario, scenario.target(), ownClients);
             return List.of();
         } catch (ScenarioException e) {
             return e.getMessage().lines().skip(1).toList();

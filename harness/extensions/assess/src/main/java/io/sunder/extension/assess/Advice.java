@@ -46,8 +46,8 @@ record Advice(Harm harm, FailureRun before, List<Remedy> remedies, FailureRun af
                 && !after.trial()
                         .configuration()
                         .scenario()
-                        .target()
-                        .equals(before.trial().configuration().scenario().target());
+                        .namedTarget()
+                        .equals(before.trial().configuration().scenario().namedTarget());
         return harm == Harm.LOSS && after.damage().isPresent() && !harm.isIn(after) && !onlyUpgrades;
     }
 

@@ -141,7 +141,7 @@ public final class AssessmentReport {
         Scenario scenario = configuration.scenario();
         long zones = new ZoneLayout(configuration).withBrokers();
         List<String> parts = new ArrayList<>(List.of(
-                scenario.target() + " "
+                scenario.namedTarget() + " "
                         + options.runtime()
                                 .orDefault()
                                 .qualifier()

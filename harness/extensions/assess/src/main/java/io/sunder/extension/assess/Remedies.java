@@ -10,7 +10,6 @@ import static io.sunder.extension.assess.Settings.UNCLEAN;
 import io.sunder.extension.assess.input.Configuration;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.KafkaValues;
-import io.sunder.harness.broker.Target;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
@@ -203,7 +202,7 @@ final class Remedies {
     }
 
     private Remedy eligibleLeaders() {
-        boolean old = !(Target.parse(settings.scenario().target()) instanceof ApacheKafka kafka)
+        boolean old = !(settings.scenario().target() instanceof ApacheKafka kafka)
                 || new KafkaValues(kafka).isOlderThan("4.1");
         return new Remedy(
                 (old ? "Kafka " + ApacheKafka.DEFAULT_VERSION + ", its" : "the release's") + " metadata version and "
@@ -216,7 +215,7 @@ final class Remedies {
                         .withTarget(
                                 old
                                         ? "kafka:" + ApacheKafka.DEFAULT_VERSION
-                                        : all.scenario().target())
+                                        : all.scenario().namedTarget().name())
                         .withCluster(all.scenario().cluster().withoutFeatures())));
     }
 

@@ -13,7 +13,7 @@ import io.sunder.extension.hunt.template.InitialSettings;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.KafkaValues;
-import io.sunder.harness.broker.Target;
+import io.sunder.harness.broker.NamedTarget;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
@@ -99,7 +99,7 @@ final class EpisodeGenerator implements Episodes {
     EpisodeGenerator(HuntSettings settings) {
         this.settings = settings;
         boolean simulatedMachines = settings.runtime().has(Capability.SIMULATED_MACHINES);
-        sampler = new FeatureSampler(Target.parse(settings.target()), simulatedMachines, settings.features());
+        sampler = new FeatureSampler(settings.target(), simulatedMachines, settings.features());
         if (simulatedMachines) {
             builtIn.addAll(FaultTemplates.SIMULATED);
         }
@@ -143,8 +143,8 @@ final class EpisodeGenerator implements Episodes {
             return RECOVERY_WITH_LONG_TIMEOUTS;
         }
         // Before 3.8, a broker deletes no local segment in its first 30 s, and a tiered episode must wait for that.
-        boolean deletesLate = Target.parse(settings.target()) instanceof ApacheKafka kafka
-                && new KafkaValues(kafka).isOlderThan("3.8");
+        boolean deletesLate =
+                settings.target() instanceof ApacheKafka kafka && new KafkaValues(kafka).isOlderThan("3.8");
         return deletesLate && episode.contains(EpisodeProperty.TIERED) ? RECOVERY : SIMULATED_RECOVERY;
     }
 
@@ -190,7 +190,7 @@ final class EpisodeGenerator implements Episodes {
     private InitialSettings initialSettings(FeatureSet features) {
         EpisodeBuilder episode = sampler.apply(features, DEFAULT_TOPIC);
         return InitialSettings.of(
-                Target.parse(settings.target()),
+                settings.target(),
                 episode.cluster().overriding(settings.properties()),
                 episode.topic().inheriting(settings.properties()));
     }
@@ -338,7 +338,7 @@ final class EpisodeGenerator implements Episodes {
                 Hunt.NAME,
                 "An episode with the features "
                         + String.join(", ", plan.features().names()) + ".",
-                settings.target(),
+                new NamedTarget(settings.target().toString()),
                 episode.cluster()
                         .overriding(electsPeriodically ? PERIODIC_ELECTIONS : Map.of())
                         .overriding(settings.properties()),
@@ -346,7 +346,7 @@ final class EpisodeGenerator implements Episodes {
                 episode.topics().stream()
                         .map(one -> one.replicationFactor() == 1 ? one : one.inheriting(settings.properties()))
                         .toList(),
-                Target.parse(settings.target()) instanceof ApacheKafka
+                settings.target() instanceof ApacheKafka
                         ? episode.workload().with(Workload.CLIENT, ClientChoice.OF_TARGET)
                         : episode.workload(),
                 limits(plan.features()),

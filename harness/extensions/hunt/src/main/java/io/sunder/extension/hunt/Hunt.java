@@ -77,7 +77,7 @@ public final class Hunt implements AutoCloseable {
         shardFile = new ShardFile(
                 settings.shard().orElse(WorkShard.ALL),
                 new CampaignPlan(List.of(), Long.toString(settings.seed()), Map.of(NAME, settings.identity())),
-                Optional.of(settings.target()),
+                Optional.of(settings.target().toString()),
                 HuntReport.untested(settings),
                 OptionalInt.empty());
         directory.register(shardFile, "");

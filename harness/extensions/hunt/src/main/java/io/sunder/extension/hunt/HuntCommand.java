@@ -15,6 +15,7 @@ import io.sunder.harness.cli.option.TargetOptions;
 import io.sunder.harness.cli.option.TrustOption;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ClusterRuntime;
@@ -181,7 +182,7 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
         // Concurrent runs of an application would compete for its ports and its database.
         boolean application = read.instances() > 0;
         return new HuntSettings(
-                read.target(),
+                UsageException.wrapInvalid(read::target),
                 base.isPresent() ? Map.of() : read.cluster().properties(),
                 faults,
                 new FeatureChoice(with, without),

@@ -37,7 +37,7 @@ final class HuntReport {
 
     /** Returns a remark for each reason why no episode will have some feature, fault or evidence. */
     static List<String> untested(HuntSettings settings) {
-        Target target = Target.parse(settings.target());
+        Target target = settings.target();
         List<String> remarks = new ArrayList<>(InternalNames.missingIn(target));
         List<String> ruledOut = settings.base().isPresent() ? List.of() : Features.ruledOutBy(target);
         if (!ruledOut.isEmpty()) {
@@ -139,7 +139,7 @@ final class HuntReport {
      */
     static CampaignReport ofShards(Merge merge, List<Path> shards, Path directory, Console console) throws IOException {
         Optional<Coverage> coverage = Coverage.merge(directory, shards)
-                ? Coverage.of(merge.hunted().orElseThrow(), directory)
+                ? Coverage.of(Target.parse(merge.hunted().orElseThrow()), directory)
                 : Optional.empty();
         CampaignReport report = of(directory, merge.plan(), merge.untested(), coverage, console);
         List<RunKey> entries = new ArrayList<>(report.plan().entries());

@@ -26,7 +26,7 @@ import java.util.TreeSet;
 /**
  * The settings of a {@link Hunt}. The constructor throws {@link UsageException} if they cannot be used.
  *
- * @param target the system under test, as {@code --target} accepts it
+ * @param target the system under test
  * @param properties node properties and planted defects, which override those that the hunt generates; a {@code base}
  *     has its own
  * @param faults additional faults to draw, as {@code --fault} accepts them
@@ -42,7 +42,7 @@ import java.util.TreeSet;
  * @param reference the build with which new findings are compared
  */
 public record HuntSettings(
-        String target,
+        Target target,
 
         Map<String, String> properties,
         List<String> faults,
@@ -63,22 +63,20 @@ public record HuntSettings(
 
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
-    /** Normalizes the target and the properties. */
+    /** Normalizes the properties. */
     public HuntSettings {
         UsageException.requireAtLeast(1, "--jobs", jobs);
         choice.engine().ifPresent(choice.orDefault()::requireFits);
         try {
-            Target parsed = Target.parse(target);
-            if (parsed.existingCluster().isPresent()) {
+            if (target.existingCluster().isPresent()) {
                 throw new UsageException(
                         "a hunt must be able to start its own clusters; describe yours in a target file");
             }
-            List<String> misspelt = PropertyNames.misspelt(List.of(parsed), properties.keySet());
+            List<String> misspelt = PropertyNames.misspelt(List.of(target), properties.keySet());
             if (!misspelt.isEmpty()) {
                 throw new UsageException(String.join("\n", misspelt));
             }
-            target = parsed.toString();
-            properties = ClusterSpec.of(parsed).withProperties(properties).properties();
+            properties = ClusterSpec.of(target).withProperties(properties).properties();
         } catch (IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
@@ -100,7 +98,7 @@ public record HuntSettings(
             Optional<WorkShard> shard,
             ClusterRuntime runtime) {
         this(
-                target,
+                UsageException.wrapInvalid(() -> Target.parse(target)),
                 properties,
                 faults,
                 features,
@@ -128,16 +126,14 @@ public record HuntSettings(
 
     /** Returns whether the episodes record which code of the server they reach. */
     boolean measuresCoverage() {
-        return base.isEmpty()
-                && !runtime().mayUseImages()
-                && Target.parse(target).jvm().isPresent();
+        return base.isEmpty() && !runtime().mayUseImages() && target.jvm().isPresent();
     }
 
     /** Returns whether a program under test, such as an application, can change although {@link #identity} does not. */
     boolean mayChangeUnnoticed() {
         return runtime().mayUseImages()
                 || !base.map(TestedBuild::of)
-                        .orElseGet(() -> TestedBuild.of(Target.parse(target)))
+                        .orElseGet(() -> TestedBuild.of(target))
                         .unidentified()
                         .isEmpty();
     }
@@ -151,7 +147,7 @@ public record HuntSettings(
     /** Returns what decides the episodes and their results, apart from the seed. */
     JobIdentity episodesIdentity() {
         Scenario kept = base.orElseGet(() -> ScenarioFile.parse(Hunt.NAME, BLANK_SCENARIO))
-                .withTarget(target)
+                .withTarget(target.toString())
                 .withProperties(properties)
                 .withFaults(List.of())
                 .withoutNemesis();

@@ -77,7 +77,9 @@ final class ScenarioEpisodes implements Episodes {
 
     /** Throws as {@link Episodes#of}. */
     ScenarioEpisodes(Scenario scenario, HuntSettings settings) {
-        base = scenario.withTarget(settings.target()).withFaults(List.of()).withoutNemesis();
+        base = scenario.withTarget(settings.target().toString())
+                .withFaults(List.of())
+                .withoutNemesis();
 
         Validation.require(settings.episode(base));
         required = settings.features().required();
@@ -252,7 +254,7 @@ final class ScenarioEpisodes implements Episodes {
         Scenario episode = new Scenario(
                 Hunt.NAME,
                 "An episode of the scenario " + base.name() + ".",
-                base.target(),
+                base.namedTarget(),
                 base.cluster(),
                 base.topics(),
                 base.workload(),

@@ -3,6 +3,7 @@ package io.sunder.extension.hunt;
 import com.github.luben.zstd.ZstdOutputStream;
 import io.sunder.extension.hunt.feature.FeatureChoice;
 import io.sunder.extension.hunt.reference.Reference;
+import io.sunder.harness.broker.Target;
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ParallelRunner;
@@ -135,7 +136,7 @@ final class FakeHunt {
 
     HuntSettings settings() {
         return new HuntSettings(
-                target,
+                Target.parse(target),
                 properties,
                 faults,
                 features,
@@ -203,5 +204,9 @@ final class FakeHunt {
             }
             return result;
         };
+    }
+
+    static boolean isOfRelease(Scenario run) {
+        return run.namedTarget().name().equals(RELEASE);
     }
 }

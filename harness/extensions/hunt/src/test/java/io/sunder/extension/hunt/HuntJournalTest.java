@@ -90,8 +90,8 @@ class HuntJournalTest {
             return VALID;
         });
 
-        CampaignReport report = hunt.run(run ->
-                !run.target().equals(FakeHunt.RELEASE) && (run.seed() == 2 || run.seed() > 1_000) ? LOSS : VALID);
+        CampaignReport report =
+                hunt.run(run -> !FakeHunt.isOfRelease(run) && (run.seed() == 2 || run.seed() > 1_000) ? LOSS : VALID);
 
         assertThat(report.decision().firstLine()).contains("episode 2 shows a regression");
     }
@@ -124,9 +124,7 @@ class HuntJournalTest {
                 if (hunt.episodes.contains(run) && !hunt.reruns.contains(run)) {
                     finished.add(run.seed());
                 }
-                return run.target().equals(FakeHunt.RELEASE) || (run.seed() < 1_000 && run.seed() % 3 != 1)
-                        ? VALID
-                        : LOSS;
+                return FakeHunt.isOfRelease(run) || (run.seed() < 1_000 && run.seed() % 3 != 1) ? VALID : LOSS;
             });
             reruns += hunt.reruns.size();
 

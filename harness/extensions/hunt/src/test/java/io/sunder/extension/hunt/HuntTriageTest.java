@@ -1,6 +1,5 @@
 package io.sunder.extension.hunt;
 
-import static io.sunder.extension.hunt.FakeHunt.RELEASE;
 import static io.sunder.extension.hunt.FakeHunt.RUN_TIME;
 import static io.sunder.extension.hunt.FakeHunt.VALID;
 import static io.sunder.extension.hunt.FakeHunt.found;
@@ -72,7 +71,7 @@ class HuntTriageTest {
     void episodesGetTwoThirdsOfTheBudgetAlthoughEachHasAFinding(boolean compared) throws Exception {
         hunt.reference = hunt.reference.filter(any -> compared);
 
-        CampaignReport report = hunt.run(run -> run.target().equals(RELEASE) ? VALID : found(exit(episodeOf(run))));
+        CampaignReport report = hunt.run(run -> FakeHunt.isOfRelease(run) ? VALID : found(exit(episodeOf(run))));
 
         assertThat(report.decision().result()).isEqualTo(Result.FAILED);
         assertThat(hunt.episodes.size()).isGreaterThanOrEqualTo(RUNS * 2 / 3);
@@ -88,7 +87,7 @@ class HuntTriageTest {
         CampaignReport report = hunt.run(run -> {
             long episode = episodeOf(run);
             boolean shown = episode == 1 ? run.seed() == 1 : episode >= 2 && episode <= 5;
-            return shown && !run.target().equals(RELEASE) ? found(exit(episode)) : VALID;
+            return shown && !FakeHunt.isOfRelease(run) ? found(exit(episode)) : VALID;
         });
 
         // Twelve runs name a regression. Taking turns, no cause would get more than four.
@@ -104,7 +103,7 @@ class HuntTriageTest {
             if (episode == 1) {
                 hunt.delay = hunt.delay.plus(RUN_TIME.multipliedBy(9));
             }
-            return (episode == 1 || episode == 60) && !run.target().equals(RELEASE) ? found(exit(episode)) : VALID;
+            return (episode == 1 || episode == 60) && !FakeHunt.isOfRelease(run) ? found(exit(episode)) : VALID;
         });
 
         assertThat(section(report, "regression")).singleElement().asString().contains("episode 60");
@@ -121,7 +120,7 @@ class HuntTriageTest {
                 hunt.delay = hunt.delay.plus(RUN_TIME);
             }
             // Episode 0 is a candidate of shrinking.
-            return episode <= 2 && !run.target().equals(RELEASE) ? found(exit(Math.max(1, episode))) : VALID;
+            return episode <= 2 && !FakeHunt.isOfRelease(run) ? found(exit(Math.max(1, episode))) : VALID;
         });
 
         assertThat(section(report, "regression")).hasSize(2);
@@ -136,7 +135,7 @@ class HuntTriageTest {
         CampaignReport report = hunt.run(run -> {
             long episode = episodeOf(run);
             // A quarter of the episodes reach the bug, and so do two thirds of their reruns.
-            if (run.target().equals(RELEASE) || episode % 4 != 1 || (run.seed() != episode && run.seed() % 3 == 0)) {
+            if (FakeHunt.isOfRelease(run) || episode % 4 != 1 || (run.seed() != episode && run.seed() % 3 == 0)) {
                 return VALID;
             }
             return found(
@@ -162,7 +161,7 @@ class HuntTriageTest {
     @Test
     void aHuntWhoseComparisonHasAddedAResultIsResumedWithTheSameSettingsOnly() throws Exception {
         CampaignReport report = hunt.run(60, run -> {
-            boolean shown = episodeOf(run) == 1 && !run.target().equals(RELEASE);
+            boolean shown = episodeOf(run) == 1 && !FakeHunt.isOfRelease(run);
             return shown ? found(exit(run.seed() == 1 ? 1 : 2)) : VALID;
         });
         assertThat(report.results()).map(result -> result.key().scenario()).contains(RunKey.HUNT_RERUN);
@@ -192,7 +191,7 @@ class HuntTriageTest {
             } else if (run.limits().maxUnavailable().isPresent()) {
                 return found(violation(AnomalyKind.UNAVAILABLE, "orders-0"));
             }
-            return outage(run.target().equals(RELEASE) ? onReferenceMs : onBuildMs);
+            return outage(FakeHunt.isOfRelease(run) ? onReferenceMs : onBuildMs);
         });
 
         assertThat(section(report, "regression")).singleElement().asString().startsWith("unavailable");
@@ -206,7 +205,7 @@ class HuntTriageTest {
             } else if (run.limits().maxUnavailable().isPresent()) {
                 return found(violation(AnomalyKind.UNAVAILABLE, "orders-0"));
             }
-            return outage(run.target().equals(RELEASE) ? 1_000 : 40_000);
+            return outage(FakeHunt.isOfRelease(run) ? 1_000 : 40_000);
         });
 
         assertThat(section(report, "regression")).singleElement().asString().startsWith("unavailable");

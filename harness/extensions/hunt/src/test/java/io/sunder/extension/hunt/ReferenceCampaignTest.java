@@ -124,7 +124,7 @@ class ReferenceCampaignTest {
             executed.add(run);
             nanos.addAndGet(RUN_TIME.toNanos());
             boolean own =
-                    !run.target().equals(RELEASE) || !run.cluster().properties().isEmpty();
+                    !FakeHunt.isOfRelease(run) || !run.cluster().properties().isEmpty();
             return result(attempt, (own ? onBuild : onReference).apply(run));
         };
         List<String> files = new ArrayList<>();
@@ -177,7 +177,7 @@ class ReferenceCampaignTest {
     }
 
     private long runsOnReference() {
-        return executed.stream().filter(run -> run.target().equals(RELEASE)).count();
+        return executed.stream().filter(run -> FakeHunt.isOfRelease(run)).count();
     }
 
     private static Stream<ViolationGroup> regressions(CampaignReport report) {
@@ -195,7 +195,7 @@ class ReferenceCampaignTest {
 
     /** Runs builds without violations, except for outages that exceed a {@code max-unavailable}. */
     private CampaignReport runWithOutages(ToLongFunction<Scenario> onBuild, long onReferenceMs) throws Exception {
-        outageMs = run -> run.target().equals(RELEASE) ? onReferenceMs : onBuild.applyAsLong(run);
+        outageMs = run -> FakeHunt.isOfRelease(run) ? onReferenceMs : onBuild.applyAsLong(run);
         Behaviour checked = run -> run.limits()
                 .maxUnavailable()
                 .filter(limit -> outageMs.applyAsLong(run) > limit.toMillis())
@@ -664,7 +664,7 @@ class ReferenceCampaignTest {
         run(always(LOST_WRITE), VALID);
 
         long own = executed.stream()
-                .filter(run -> run.seed() < 1_000 && !run.target().equals(RELEASE))
+                .filter(run -> run.seed() < 1_000 && !FakeHunt.isOfRelease(run))
                 .count();
         assertThat(own).isBetween(20L, 25L);
     }

@@ -7,6 +7,7 @@ import io.sunder.extension.hunt.feature.FeatureChoice;
 import io.sunder.extension.hunt.feature.FeatureSet;
 import io.sunder.extension.hunt.template.ScenarioTemplates;
 import io.sunder.extension.simulation.fault.PreemptFault;
+import io.sunder.harness.broker.Target;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.ResultFile;
@@ -61,7 +62,7 @@ class ScenarioEpisodesTest {
 
     private HuntSettings settings(String text) {
         return new HuntSettings(
-                "kafka",
+                Target.parse("kafka"),
                 Map.of(),
                 customFaults,
                 features,

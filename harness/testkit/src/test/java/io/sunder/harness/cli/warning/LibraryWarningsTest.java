@@ -2,7 +2,6 @@ package io.sunder.harness.cli.warning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.broker.Target;
 import io.sunder.harness.run.plan.VacuousParts;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -14,8 +13,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the warnings on the whole library. */
 class LibraryWarningsTest {
     private static List<Warning> warnings(Scenario scenario) {
-        VacuousParts.refuse(scenario, Target.parse(scenario.target()), false);
-        return ScenarioWarnings.of(scenario, Target.parse(scenario.target()));
+        VacuousParts.refuse(scenario, scenario.target(), false);
+        return ScenarioWarnings.of(scenario, scenario.target());
     }
 
     @Test

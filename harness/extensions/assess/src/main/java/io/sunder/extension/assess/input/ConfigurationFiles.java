@@ -124,7 +124,7 @@ public final class ConfigurationFiles {
         Scenario scenario = new Scenario(
                 written.name(),
                 written.about(),
-                written.target(),
+                written.namedTarget(),
                 written.cluster(),
                 written.topics(),
                 written.workload(),
@@ -134,8 +134,8 @@ public final class ConfigurationFiles {
                 Schedule.of(List.of()),
                 Optional.empty(),
                 ExpectedVerdict.VALID);
-        List<Privilege> privileges =
-                Privileges.of(scenario.withTarget(target.isPresent() ? "kafka" : written.target()));
+        List<Privilege> privileges = Privileges.of(scenario.withTarget(
+                target.isPresent() ? "kafka" : written.namedTarget().name()));
         if (!privileges.isEmpty() || !scenario.withoutSecrets().equals(scenario)) {
             throw new ScenarioException(
                     file.toString(),

@@ -70,7 +70,7 @@ class ConfigurationFilesTest extends InputFixture {
 
         Configuration read = read();
 
-        assertThat(read.scenario().target()).isEqualTo("kafka:4.1.0");
+        assertThat(read.scenario().namedTarget().name()).isEqualTo("kafka:4.1.0");
         assertThat(read.scenario().cluster().features()).containsEntry("metadata.version", 21);
         assertThat(read.scenario().cluster().controllers()).isEqualTo(3);
         assertThat(Racks.of(read.scenario())).containsExactly("east", "west", "east", "west", "east", "east");
@@ -284,7 +284,7 @@ class ConfigurationFilesTest extends InputFixture {
 
         Scenario scenario = read().scenario();
 
-        assertThat(scenario.target()).isEqualTo("kafka:4.1.2");
+        assertThat(scenario.namedTarget().name()).isEqualTo("kafka:4.1.2");
         assertThat(scenario.cluster().properties())
                 .containsEntry("min.insync.replicas@1", "2")
                 .containsEntry("min.insync.replicas@2", "2")
@@ -357,7 +357,7 @@ class ConfigurationFilesTest extends InputFixture {
 
         Configuration read = read();
 
-        assertThat(read.scenario().target()).isEqualTo("kafka:3.9.0");
+        assertThat(read.scenario().namedTarget().name()).isEqualTo("kafka:3.9.0");
         assertThat(read.scenario().cluster().properties()).doesNotContainKey("log.flush.interval.messages");
         assertThat(untested(read)).hasSize(1);
         assertThat(notes(read)).anyMatch(note -> note.endsWith("KAFKA_CFG_: KAFKA_LOG_FLUSH_INTERVAL_MESSAGES"));

@@ -50,7 +50,7 @@ class KubernetesResourcesTest extends InputFixture {
 
         Configuration read = read();
 
-        assertThat(read.scenario().target()).isEqualTo("kafka:4.0.0");
+        assertThat(read.scenario().namedTarget().name()).isEqualTo("kafka:4.0.0");
         assertThat(read.scenario().cluster().brokers()).isEqualTo(3);
         assertThat(read.scenario().cluster().properties()).doesNotContainKey("offsets.topic.replication.factor");
         assertThat(read.origins().get("default.replication.factor")).endsWith("rendered.yaml:8");

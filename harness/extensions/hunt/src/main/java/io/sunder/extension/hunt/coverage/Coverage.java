@@ -58,8 +58,8 @@ public final class Coverage {
      * Returns the coverage saved in a hunt's directory, or empty if the target does not run on a JVM. Data from other
      * builds of a class is ignored.
      */
-    public static Optional<Coverage> of(String target, Path hunt) {
-        return Target.parse(target).jvm().map(jvm -> new Coverage(jvm, hunt));
+    public static Optional<Coverage> of(Target target, Path hunt) {
+        return target.jvm().map(jvm -> new Coverage(jvm, hunt));
     }
 
     /** Replaces the coverage in a directory with that of the given shards. Returns whether there is any. */

@@ -72,7 +72,7 @@ final class ComparedScenario {
     private static String identity(RunSettings settings) {
         TestedBuild build = TestedBuild.of(settings.scenario());
         return build.unidentified().isEmpty() && !settings.runtime().mayUseImages()
-                ? settings.scenario().target() + " " + build.checksum() + " "
+                ? settings.scenario().namedTarget() + " " + build.checksum() + " "
                         + settings.scenario().cluster().properties().hashCode()
                 : "";
     }

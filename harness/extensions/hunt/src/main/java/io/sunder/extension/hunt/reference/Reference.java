@@ -66,7 +66,7 @@ public final class Reference implements ReferenceBuild {
 
     @Override
     public void requireOtherThan(RunSettings tested) {
-        Target program = Target.parse(tested.scenario().target());
+        Target program = tested.scenario().target();
         boolean sameProgram = program.toString().equals(target.toString())
                 || (program.build().isPresent() && program.build().equals(target.build()));
         RunSettings other = settings(tested);
@@ -119,7 +119,7 @@ public final class Reference implements ReferenceBuild {
 
     /** An upgrade to a build that is not a release would bring its bugs into the runs of the reference. */
     Optional<String> obstacle(RunSettings tested) {
-        String build = Target.parse(tested.scenario().target()).toString();
+        String build = tested.scenario().target().toString();
         return tested.scenario().faultSupport().additionalTargets().stream()
                 .filter(other -> !other.toString().equals(target.toString()))
                 .filter(other ->
