@@ -49,7 +49,7 @@
     <revision>1.0.0-SNAPSHOT</revision>
     <flatten.origin>remove</flatten.origin>
     <maven.compiler.release>25</maven.compiler.release>
-    <!-- For the modules that also run on a Java that we do not choose: that of a Kafka image, or of a Spark cluster. -->
+    <!-- For the modules that also run on the Java of a Kafka image. They depend on no other module. -->
     <portable.release>17</portable.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>

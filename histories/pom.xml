@@ -12,10 +12,6 @@
   <name>Sunder :: histories</name>
   <description>Events, history files, contract, checkers and verdict</description>
 
-  <properties>
-    <maven.compiler.release>${portable.release}</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>tools.jackson.core</groupId>

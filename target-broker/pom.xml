@@ -14,6 +14,8 @@
 
   <properties>
     <maven.compiler.release>${portable.release}</maven.compiler.release>
+    <!-- The tests use sunder-histories. -->
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
 
   <dependencies>

@@ -18,25 +18,7 @@
   </properties>
 
   <dependencies>
-    <!-- These jars are copied into the engine's containers. It neither checks histories nor decompresses records. -->
-    <dependency>
-      <groupId>io.sunder</groupId>
-      <artifactId>sunder-histories</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>it.unimi.dsi</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>de.siegmar</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.github.luben</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
+    <!-- These jars are copied into the engine's containers. It decompresses no records. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>

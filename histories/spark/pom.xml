@@ -13,10 +13,6 @@
   <name>Sunder :: Spark</name>
   <description>Checks histories on Apache Spark</description>
 
-  <properties>
-    <maven.compiler.release>${portable.release}</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.sunder</groupId>

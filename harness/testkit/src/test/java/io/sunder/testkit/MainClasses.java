@@ -44,6 +44,11 @@ final class MainClasses {
     static DescribedPredicate<JavaClass> inModule(String module) {
         return DescribedPredicate.describe(
                 "are in " + module,
-                type -> type.getSource().orElseThrow().getUri().getPath().contains("/" + module + "/target/"));
+                type -> type.getBaseComponentType()
+                        .getSource()
+                        .orElseThrow()
+                        .getUri()
+                        .getPath()
+                        .contains("/" + module + "/target/"));
     }
 }

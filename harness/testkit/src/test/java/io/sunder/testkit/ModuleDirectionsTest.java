@@ -1,5 +1,6 @@
 package io.sunder.testkit;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -28,6 +29,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("ci")
 class ModuleDirectionsTest {
@@ -64,6 +67,17 @@ class ModuleDirectionsTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.sunder.extension..", "io.sunder.simulator..")
+                .check(OURS);
+    }
+
+    /** They are compiled for an older Java than the others, and are copied into containers. */
+    @ParameterizedTest
+    @ValueSource(strings = {"harness/proxy", "harness/node", "target-broker"})
+    void codeThatRunsInAKafkaImageUsesNoOtherModule(String module) {
+        noClasses()
+                .that(MainClasses.inModule(module))
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.sunder..").and(not(MainClasses.inModule(module))))
                 .check(OURS);
     }
 

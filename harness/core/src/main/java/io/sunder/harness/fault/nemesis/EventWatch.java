@@ -6,10 +6,10 @@ import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.link.trace.EventFeed;
+import io.sunder.harness.proxy.frame.FrameHandling;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.trace.ProtocolEvent;
 import io.sunder.histories.trace.ProtocolEvent.Role;
-import io.sunder.histories.trace.TraceMessage.Handling;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
     /** The watch of an {@code after} that is no event. An earlier event is counted here, so that none is missed. */
     private final Optional<Condition.Watch> start;
 
-    private final CompletableFuture<Handling> closed = new CompletableFuture<>();
+    private final CompletableFuture<FrameHandling> closed = new CompletableFuture<>();
     private Optional<EventFeed.Subscription> subscription = Optional.empty();
     private boolean awaitsNames;
 
@@ -122,7 +122,7 @@ final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
     }
 
     @Override
-    public Optional<CompletableFuture<Handling>> arrived(List<ProtocolEvent> message) {
+    public Optional<CompletableFuture<FrameHandling>> arrived(List<ProtocolEvent> message) {
         Optional<ProtocolEvent> found = match(message).filter(one -> countArrival() == condition.nth());
         found.ifPresent(this::fire);
         return found.map(one -> closed);
@@ -183,7 +183,7 @@ final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
 
     @Override
     public void close() {
-        closed.complete(hasLostInstance() ? Handling.DROPPED : Handling.FORWARDED);
+        closed.complete(hasLostInstance() ? FrameHandling.DROPPED : FrameHandling.FORWARDED);
         subscription.ifPresent(EventFeed.Subscription::cancel);
         subscription = Optional.empty();
     }

@@ -1,11 +1,11 @@
 package io.sunder.harness.link.trace;
 
+import io.sunder.harness.proxy.frame.FrameHandling;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.ProtocolEvent;
 import io.sunder.histories.trace.ProtocolEvents;
 import io.sunder.histories.trace.TraceEntry;
-import io.sunder.histories.trace.TraceMessage.Handling;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,7 @@ public final class EventFeed {
          * @return a future if the link must keep the message until that completes, with {@code DROPPED} if the link
          *     must then close the connection instead of delivering the message
          */
-        Optional<CompletableFuture<Handling>> arrived(List<ProtocolEvent> events);
+        Optional<CompletableFuture<FrameHandling>> arrived(List<ProtocolEvent> events);
     }
 
     /** The end of a subscription. */
@@ -72,7 +72,7 @@ public final class EventFeed {
     }
 
     /** Returns the futures for which the link must keep a message. */
-    List<CompletableFuture<Handling>> arrived(String sender, String receiver, MessageBody body) {
+    List<CompletableFuture<FrameHandling>> arrived(String sender, String receiver, MessageBody body) {
         List<ProtocolEvent> derived = events.of(sender, receiver, body);
         return subscribers.stream()
                 .flatMap(subscriber -> subscriber.arrived(derived).stream())

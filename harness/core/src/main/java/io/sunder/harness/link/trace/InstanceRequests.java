@@ -1,8 +1,8 @@
 package io.sunder.harness.link.trace;
 
 import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.proxy.frame.FrameHandling;
 import io.sunder.harness.proxy.frame.NewerVersions;
-import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -44,14 +44,14 @@ public final class InstanceRequests {
     public interface Listener {
 
         /** Returns a future if the link must keep the request, or its response, until that completes. */
-        Optional<CompletableFuture<Handling>> arrived(String instance, Request request, boolean response);
+        Optional<CompletableFuture<FrameHandling>> arrived(String instance, Request request, boolean response);
     }
 
     private record Exchange(long connection, int correlationId) {}
 
     private record Watched(String instance, Optional<ToService> service, Listener listener) {
 
-        List<CompletableFuture<Handling>> show(Request request, boolean response) {
+        List<CompletableFuture<FrameHandling>> show(Request request, boolean response) {
             return listener.arrived(instance, request, response).stream().toList();
         }
     }
@@ -106,7 +106,7 @@ public final class InstanceRequests {
     }
 
     /** Handles a Kafka frame at a proxy that is {@linkplain #watches watched}. */
-    List<CompletableFuture<Handling>> arrived(String proxy, long connection, boolean request, ByteBuffer frame) {
+    List<CompletableFuture<FrameHandling>> arrived(String proxy, long connection, boolean request, ByteBuffer frame) {
         Exchange exchange = new Exchange(connection, frame.getInt(request ? Integer.BYTES : 0));
         Optional<ToKafka> found = request ? parse(frame) : Optional.ofNullable(inFlight.remove(exchange));
         if (request && inFlight.size() < MAX_IN_FLIGHT) {
@@ -116,7 +116,7 @@ public final class InstanceRequests {
     }
 
     /** Handles a message at a proxy of a service. */
-    List<CompletableFuture<Handling>> arrivedUnparsed(String proxy, boolean request) {
+    List<CompletableFuture<FrameHandling>> arrivedUnparsed(String proxy, boolean request) {
         Watched link = watched(proxy);
         return link.service.map(service -> link.show(service, !request)).orElse(List.of());
     }

@@ -6,10 +6,10 @@ import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.proxy.frame.CaptureSource;
 import io.sunder.harness.proxy.frame.CapturedEvent;
 import io.sunder.harness.proxy.frame.FrameCapture;
+import io.sunder.harness.proxy.frame.FrameHandling;
 import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.IoReason;
-import io.sunder.histories.trace.TraceMessage.Handling;
 import io.sunder.histories.trace.TraceSummary;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -230,14 +230,14 @@ public final class TraceRecorder implements AutoCloseable {
         }
 
         @Override
-        public List<CompletableFuture<Handling>> arrivedUnparsed(String proxy, boolean request) {
+        public List<CompletableFuture<FrameHandling>> arrivedUnparsed(String proxy, boolean request) {
             return instances.watches(proxy) ? instances.arrivedUnparsed(proxy, request) : List.of();
         }
 
         @Override
-        public List<CompletableFuture<Handling>> arrived(
+        public List<CompletableFuture<FrameHandling>> arrived(
                 String proxy, long connection, boolean request, ByteBuffer frame) {
-            List<CompletableFuture<Handling>> waits = new ArrayList<>();
+            List<CompletableFuture<FrameHandling>> waits = new ArrayList<>();
             if (instances.watches(proxy)) {
                 waits.addAll(instances.arrived(proxy, connection, request, frame.slice()));
             }
@@ -248,7 +248,7 @@ public final class TraceRecorder implements AutoCloseable {
         }
 
         /** An engine in this process is the first of its mesh. */
-        private List<CompletableFuture<Handling>> showToFeed(
+        private List<CompletableFuture<FrameHandling>> showToFeed(
                 String proxy, long connection, boolean request, ByteBuffer frame) {
             if (request && !feed.awaits(ApiKeys.forId(frame.getShort(0)).name, true)) {
                 return List.of();

@@ -1,6 +1,7 @@
 package io.sunder.harness.link.trace;
 
 import io.sunder.harness.proxy.frame.CapturedEvent;
+import io.sunder.harness.proxy.frame.FrameHandling;
 import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.trace.MessageBody;
@@ -9,7 +10,6 @@ import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
-import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -175,8 +175,8 @@ final class TrafficDecoder {
         }
         connection.speaksKafka |= !request;
         if (request) {
-            exchange.intercepted = event.handling() == Handling.INTERCEPTED;
-        } else if (exchange.intercepted && event.handling() != Handling.INJECTED) {
+            exchange.intercepted = event.handling() == FrameHandling.INTERCEPTED;
+        } else if (exchange.intercepted && event.handling() != FrameHandling.INJECTED) {
             return; // the link has discarded the response to the placeholder, for example because the client is gone
         }
         ApiKeys api = exchange.header.apiKey();
@@ -264,7 +264,7 @@ final class TrafficDecoder {
         request.session.ifPresent(session -> sessions.start(route.from(), data.sessionId(), session));
         long sequence = message(connection, route, event, header, request.sequence, () -> messages.fetch(data));
         request.session
-                .filter(any -> event.handling() != Handling.INJECTED)
+                .filter(any -> event.handling() != FrameHandling.INJECTED)
                 .flatMap(session -> session.positions().find(MetadataChange.LOG))
                 .ifPresent(position ->
                         followMetadata(new CommittedMetadata.Exchange(position, request.sequence, sequence), data));
@@ -321,13 +321,23 @@ final class TrafficDecoder {
                         header.apiVersion(),
                         request,
                         event.size(),
-                        event.handling(),
+                        inTrace(event.handling()),
                         0,
                         body));
-        if (event.handling() == Handling.HELD) {
+        if (event.handling() == FrameHandling.HELD) {
             connection.held.put(event.frame(), sequence);
         }
         return sequence;
+    }
+
+    private static TraceMessage.Handling inTrace(FrameHandling handling) {
+        return switch (handling) {
+            case FORWARDED -> TraceMessage.Handling.FORWARDED;
+            case HELD -> TraceMessage.Handling.HELD;
+            case DROPPED -> TraceMessage.Handling.DROPPED;
+            case INTERCEPTED -> TraceMessage.Handling.INTERCEPTED;
+            case INJECTED -> TraceMessage.Handling.INJECTED;
+        };
     }
 
     private void add(TraceOutput out, TraceEntry entry) {
@@ -359,7 +369,7 @@ final class TrafficDecoder {
 
     private void release(Connection connection, CapturedEvent event) {
         Long message = connection.held.remove(event.frame());
-        boolean delivered = event.handling() == Handling.FORWARDED;
+        boolean delivered = event.handling() == FrameHandling.FORWARDED;
         if (message != null) {
             output.ifPresent(out ->
                     out.add(new MessageDelivery(out.nextSequence(), timeNanos, eventsBefore, message, delivered)));

@@ -10,12 +10,12 @@ import io.sunder.harness.fault.FaultContext.Prepared;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.link.trace.EventFeed;
+import io.sunder.harness.proxy.frame.FrameHandling;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.event.FaultEffects;
 import io.sunder.histories.trace.ProtocolEvent;
 import io.sunder.histories.trace.ProtocolEvent.Kind;
 import io.sunder.histories.trace.ProtocolEvent.Role;
-import io.sunder.histories.trace.TraceMessage.Handling;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +118,7 @@ class EventTriggerTest {
     void aMessageWaitsAtItsLinkUntilTheFaultIsInjected() {
         start("{when: {event: request}, pause: event(sender)}");
         clock.runUntilMs(10);
-        CompletableFuture<Handling> released =
+        CompletableFuture<FrameHandling> released =
                 subscribers.get(0).arrived(alterPartition(3)).orElseThrow();
         CompletableFuture<List<String>> atRelease = released.thenApply(_ -> List.copyOf(injections));
         clock.runUntilMs(11);
@@ -128,7 +128,7 @@ class EventTriggerTest {
 
     @ParameterizedTest
     @CsvSource({"kill, 1, DROPPED", "pause, 2, FORWARDED"})
-    void theMessageOfAnInstanceIsDroppedIfTheFaultEndsTheInstance(String fault, int survivor, Handling handling) {
+    void theMessageOfAnInstanceIsDroppedIfTheFaultEndsTheInstance(String fault, int survivor, FrameHandling handling) {
         start("{when: {event: {is: request, sender: instance(any), nth: 2}}, " + fault + ": event(sender)}");
         roles.instances = List.of(InstanceNames.id(survivor));
         clock.runUntilMs(10);
@@ -138,7 +138,7 @@ class EventTriggerTest {
                 .isEmpty();
         assertThat(watch.arrived(alterPartition(3))).isEmpty();
         assertThat(watch.arrived(alterPartition(InstanceNames.id(1)))).isEmpty();
-        CompletableFuture<Handling> released =
+        CompletableFuture<FrameHandling> released =
                 watch.arrived(alterPartition(InstanceNames.id(2))).orElseThrow();
         clock.runUntilMs(11);
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sunder.harness.proxy.frame.CaptureBatch;
 import io.sunder.harness.proxy.frame.CaptureSource;
 import io.sunder.harness.proxy.frame.CapturedEvent;
-import io.sunder.histories.trace.TraceMessage.Handling;
+import io.sunder.harness.proxy.frame.FrameHandling;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -33,7 +33,15 @@ class CaptureMergerTest {
     private static CaptureBatch batch(long number, long nowNanos, boolean overflowed, long... times) {
         List<CapturedEvent> events = LongStream.of(times)
                 .mapToObj(time -> new CapturedEvent(
-                        CapturedEvent.Kind.CLOSED, time, 0, "p", 0, 0, Handling.FORWARDED, 0, ByteBuffer.allocate(0)))
+                        CapturedEvent.Kind.CLOSED,
+                        time,
+                        0,
+                        "p",
+                        0,
+                        0,
+                        FrameHandling.FORWARDED,
+                        0,
+                        ByteBuffer.allocate(0)))
                 .toList();
         return new CaptureBatch(number, nowNanos, nowNanos, overflowed, events);
     }

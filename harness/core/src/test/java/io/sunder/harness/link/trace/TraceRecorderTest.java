@@ -12,6 +12,7 @@ import io.sunder.harness.link.FrameEffect.FrameFilter;
 import io.sunder.harness.link.Limit;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.link.Stall;
+import io.sunder.harness.proxy.frame.FrameHandling;
 import io.sunder.histories.trace.MessageDelivery;
 import io.sunder.histories.trace.ProtocolEvent;
 import io.sunder.histories.trace.TraceGap;
@@ -389,7 +390,7 @@ class TraceRecorderTest extends TracedLinks {
         withInstance = true;
         Wire wire = record(INSTANCE);
         CountDownLatch arrived = new CountDownLatch(1);
-        CompletableFuture<TraceMessage.Handling> injection = new CompletableFuture<>();
+        CompletableFuture<FrameHandling> injection = new CompletableFuture<>();
         recorder.subscribe(new EventFeed.Subscriber() {
             @Override
             public void recorded(List<ProtocolEvent> entry) {}
@@ -400,7 +401,7 @@ class TraceRecorderTest extends TracedLinks {
             }
 
             @Override
-            public Optional<CompletableFuture<TraceMessage.Handling>> arrived(List<ProtocolEvent> message) {
+            public Optional<CompletableFuture<FrameHandling>> arrived(List<ProtocolEvent> message) {
                 arrived.countDown();
                 return Optional.of(injection);
             }
@@ -410,7 +411,7 @@ class TraceRecorderTest extends TracedLinks {
         assertThat(arrived.await(30, TimeUnit.SECONDS)).isTrue();
         // Other links would deliver the request after 500 ms.
         Thread.sleep(700);
-        injection.complete(TraceMessage.Handling.DROPPED);
+        injection.complete(FrameHandling.DROPPED);
 
         assertThat(wire.server().getInputStream().read()).isEqualTo(-1);
         assertThat(finish()).containsExactly(PRODUCE.replace("client", "instance-1") + " DROPPED");

@@ -3,7 +3,7 @@ package io.sunder.harness.proxy.flow;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.util.concurrent.ScheduledFuture;
-import io.sunder.histories.trace.TraceMessage.Handling;
+import io.sunder.harness.proxy.frame.FrameHandling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +59,7 @@ final class ArrivalGate {
             return;
         }
         ByteBuf chunk = takeUnseen();
-        List<CompletableFuture<Handling>> injections = flow.tap().preview();
+        List<CompletableFuture<FrameHandling>> injections = flow.tap().preview();
         if (injections.isEmpty()) {
             stages.accept(chunk);
             return;
@@ -68,7 +68,8 @@ final class ArrivalGate {
         long wait = ++waits;
         Runnable resume = () -> {
             if (isClosed() && waits == wait) {
-                boolean dropped = injections.stream().anyMatch(one -> one.getNow(Handling.HELD) == Handling.DROPPED);
+                boolean dropped =
+                        injections.stream().anyMatch(one -> one.getNow(FrameHandling.HELD) == FrameHandling.DROPPED);
                 endWait(dropped ? this::drop : stages);
                 flow.readComplete();
             }

@@ -1,6 +1,5 @@
 package io.sunder.harness.proxy.frame;
 
-import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 
 /**
@@ -21,7 +20,7 @@ public record CapturedEvent(
         String proxy,
         long connection,
         long frame,
-        Handling handling,
+        FrameHandling handling,
         int size,
         ByteBuffer bytes) {
     /** The type of event. */

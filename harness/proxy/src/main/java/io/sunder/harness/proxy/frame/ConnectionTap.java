@@ -2,7 +2,6 @@ package io.sunder.harness.proxy.frame;
 
 import io.sunder.harness.proxy.frame.CapturedEvent.Kind;
 import io.sunder.harness.proxy.frame.ProtocolState.RequestHead;
-import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -96,7 +95,7 @@ public final class ConnectionTap {
         return capture.preview().isExact(proxy);
     }
 
-    List<CompletableFuture<Handling>> preview(boolean request, ByteBuffer frame) {
+    List<CompletableFuture<FrameHandling>> preview(boolean request, ByteBuffer frame) {
         return capture.preview().arrived(proxy, connection, request, frame);
     }
 
@@ -104,19 +103,19 @@ public final class ConnectionTap {
         return captured;
     }
 
-    List<CompletableFuture<Handling>> previewUnparsed(boolean request) {
+    List<CompletableFuture<FrameHandling>> previewUnparsed(boolean request) {
         boolean beginsMessage = request || awaitsResponse;
         awaitsResponse = request;
         return beginsMessage ? capture.preview().arrivedUnparsed(proxy, request) : List.of();
     }
 
     /** Reports a frame, and returns its number. */
-    long frame(boolean request, Handling handling, int size, ByteBuffer bytes) {
+    long frame(boolean request, FrameHandling handling, int size, ByteBuffer bytes) {
         capture.add(request ? Kind.REQUEST : Kind.RESPONSE, proxy, connection, ++frames, handling, size, bytes);
         return frames;
     }
 
-    void release(long frame, Handling handling) {
+    void release(long frame, FrameHandling handling) {
         capture.add(Kind.RELEASE, proxy, connection, frame, handling, 0, ByteBuffer.allocate(0));
     }
 
@@ -130,6 +129,6 @@ public final class ConnectionTap {
     }
 
     private void report(Kind kind) {
-        capture.add(kind, proxy, connection, 0, Handling.FORWARDED, 0, ByteBuffer.allocate(0));
+        capture.add(kind, proxy, connection, 0, FrameHandling.FORWARDED, 0, ByteBuffer.allocate(0));
     }
 }

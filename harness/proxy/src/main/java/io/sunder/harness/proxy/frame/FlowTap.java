@@ -1,7 +1,6 @@
 package io.sunder.harness.proxy.frame;
 
 import io.netty.buffer.ByteBuf;
-import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -84,7 +83,7 @@ public final class FlowTap {
     }
 
     /** Shows the frames of the current chunk to the preview, and returns the futures that they must wait for. */
-    public List<CompletableFuture<Handling>> preview() {
+    public List<CompletableFuture<FrameHandling>> preview() {
         if (!connection.isCaptured()) {
             return connection.previewUnparsed(requests);
         }
@@ -130,7 +129,7 @@ public final class FlowTap {
     }
 
     private void reportKept(Arrived frame) {
-        report(frame, frame.index >= firstDiscarded ? Handling.DROPPED : Handling.HELD);
+        report(frame, frame.index >= firstDiscarded ? FrameHandling.DROPPED : FrameHandling.HELD);
     }
 
     /** Called before a chunk is written to the sink. */
@@ -171,14 +170,14 @@ public final class FlowTap {
         discardingFrom(forwarded);
         expectTransit(false);
         for (Held frame = held.poll(); frame != null && connection.isActive(); frame = held.poll()) {
-            connection.release(frame.frame(), Handling.DROPPED);
+            connection.release(frame.frame(), FrameHandling.DROPPED);
         }
     }
 
-    private void report(Arrived frame, Handling handling) {
-        Handling replaced = requests ? Handling.INTERCEPTED : Handling.INJECTED;
+    private void report(Arrived frame, FrameHandling handling) {
+        FrameHandling replaced = requests ? FrameHandling.INTERCEPTED : FrameHandling.INJECTED;
         long number = connection.frame(requests, frame.replaced ? replaced : handling, frame.size, frame.bytes);
-        if (handling == Handling.HELD && !frame.replaced) {
+        if (handling == FrameHandling.HELD && !frame.replaced) {
             held.add(new Held(frame.index, number));
         }
     }
@@ -205,11 +204,11 @@ public final class FlowTap {
         @Override
         public void complete(int size, Optional<ByteBuffer> copy) {
             if (!held.isEmpty() && held.element().index() == forwarded) {
-                connection.release(held.remove().frame(), Handling.FORWARDED);
+                connection.release(held.remove().frame(), FrameHandling.FORWARDED);
             } else if (!inTransit.isEmpty() && inTransit.element().index == forwarded) {
-                report(inTransit.remove(), Handling.FORWARDED);
+                report(inTransit.remove(), FrameHandling.FORWARDED);
             } else if (!unreported.isEmpty() && unreported.element().index == forwarded) {
-                report(unreported.remove(), Handling.FORWARDED);
+                report(unreported.remove(), FrameHandling.FORWARDED);
             }
             forwarded++;
         }

@@ -1,6 +1,5 @@
 package io.sunder.harness.proxy.frame;
 
-import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -66,7 +65,7 @@ public final class FrameCapture implements CaptureSource {
          * Returns the futures for which a frame, given without its size prefix, must wait at its link. If one completes
          * with {@code DROPPED}, the connection is closed instead of delivering the frame.
          */
-        default List<CompletableFuture<Handling>> arrived(
+        default List<CompletableFuture<FrameHandling>> arrived(
                 String proxy, long connection, boolean request, ByteBuffer frame) {
             return List.of();
         }
@@ -75,7 +74,7 @@ public final class FrameCapture implements CaptureSource {
          * Like {@link #arrived}, for a proxy that is not captured and may carry any protocol. A request is what the
          * client has sent at one time, and its response the first bytes from the server after it.
          */
-        default List<CompletableFuture<Handling>> arrivedUnparsed(String proxy, boolean request) {
+        default List<CompletableFuture<FrameHandling>> arrivedUnparsed(String proxy, boolean request) {
             return List.of();
         }
     }
@@ -145,7 +144,7 @@ public final class FrameCapture implements CaptureSource {
             String proxy,
             long connection,
             long frame,
-            Handling handling,
+            FrameHandling handling,
             int size,
             ByteBuffer bytes) {
         synchronized (this) {

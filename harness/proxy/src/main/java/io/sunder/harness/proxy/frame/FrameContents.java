@@ -1,10 +1,11 @@
 package io.sunder.harness.proxy.frame;
 
 import io.sunder.harness.proxy.frame.ProtocolState.RequestHead;
-import io.sunder.histories.history.PartitionName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -41,11 +42,11 @@ public final class FrameContents {
         /** Parses a name such as {@code orders-0}; throws {@link IllegalArgumentException} if it is malformed. */
         public static Partition parse(String name, String id) {
             Uuid topicId = id.isEmpty() ? Uuid.ZERO_UUID : Uuid.fromString(id);
-            PartitionName parsed = new PartitionName(name);
-            if (parsed.topic().isEmpty() || parsed.number().isEmpty()) {
+            Matcher parts = Pattern.compile("(.+)-(\\d{1,9})").matcher(name);
+            if (!parts.matches()) {
                 throw new IllegalArgumentException("'" + name + "' is not a partition such as orders-0");
             }
-            return new Partition(parsed.topic(), topicId, parsed.number().getAsInt());
+            return new Partition(parts.group(1), topicId, Integer.parseInt(parts.group(2)));
         }
     }
 

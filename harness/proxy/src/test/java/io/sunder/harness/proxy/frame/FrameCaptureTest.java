@@ -2,7 +2,6 @@ package io.sunder.harness.proxy.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +21,8 @@ class FrameCaptureTest {
                 new FrameCapture.Selection(Set.of("p"), Set.of(), List.of()),
                 new FrameCapture.Context(() -> nanos, () -> 0, () -> {}));
         for (int i = 0; i < FRAMES; i++) {
-            capture.add(CapturedEvent.Kind.REQUEST, "p", 0, i, Handling.FORWARDED, 0, ByteBuffer.allocate(1 << 20));
+            capture.add(
+                    CapturedEvent.Kind.REQUEST, "p", 0, i, FrameHandling.FORWARDED, 0, ByteBuffer.allocate(1 << 20));
         }
     }
 

@@ -5,8 +5,8 @@ import io.sunder.harness.cluster.ProgramEffect.Kind;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.link.trace.InstanceRequests;
+import io.sunder.harness.proxy.frame.FrameHandling;
 import io.sunder.histories.history.InstanceNames;
-import io.sunder.histories.trace.TraceMessage.Handling;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +88,7 @@ public final class CrashPointLog {
     private final Map<Integer, Row> rows = new HashMap<>();
 
     /** The targets that are awaited, each with the future for which the link keeps its message. */
-    private final Map<Target, CompletableFuture<Handling>> armed = new LinkedHashMap<>();
+    private final Map<Target, CompletableFuture<FrameHandling>> armed = new LinkedHashMap<>();
 
     private final Set<Target> reached = new HashSet<>();
     private Optional<Schedule> schedule = Optional.empty();
@@ -129,7 +129,7 @@ public final class CrashPointLog {
     }
 
     /** Returns a future if the instance must stand still until that completes. */
-    private synchronized Optional<CompletableFuture<Handling>> add(
+    private synchronized Optional<CompletableFuture<FrameHandling>> add(
             String program, ProgramEffect effect, boolean after, int checksum, Supplier<List<String>> callSite) {
         int instance = InstanceNames.number(program).orElse(ApplicationEnvironment.NO_INSTANCE);
         if (instance == ApplicationEnvironment.NO_INSTANCE || effect.kind() == Kind.HARMLESS) {
@@ -196,7 +196,7 @@ public final class CrashPointLog {
     public synchronized void disarm(Target target, boolean killed) {
         reached.remove(target);
         Optional.ofNullable(armed.remove(target))
-                .ifPresent(held -> held.complete(killed ? Handling.DROPPED : Handling.FORWARDED));
+                .ifPresent(held -> held.complete(killed ? FrameHandling.DROPPED : FrameHandling.FORWARDED));
     }
 
     /** Writes the points. */
