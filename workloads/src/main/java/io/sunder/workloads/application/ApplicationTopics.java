@@ -35,7 +35,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * Reads the topics and the offsets of an application as committed. These requests are not operations of the history. A
  * method throws a {@link KafkaException} if the cluster does not respond. Not thread-safe.
  */
-public final class ApplicationTopics implements Backlog.Logs, AutoCloseable {
+public final class ApplicationTopics implements TopicLogs, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(50);
     private static final long MAX_IDLE_POLLS = TIMEOUT.dividedBy(POLL_TIMEOUT);

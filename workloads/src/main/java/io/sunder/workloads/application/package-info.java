@@ -1,6 +1,6 @@
 /**
- * The client side of the workload {@code application}: its settings, the numbered input, the ids in results, and the
- * decision whether the application has caught up. The harness starts the instances.
+ * What the harness knows of a user's application, and the reader of its topics, which the JUnit assertions also use.
+ * The extension {@code applications} has the rest.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.workloads.application;

@@ -45,11 +45,15 @@ public final class InputStamp {
         return !original && writtenByApplication.test(PartitionName.topicOf(partition));
     }
 
-    /** Adds the stamp and the number to a record that has a timestamp. */
-    public static void add(ProducerRecord<byte[], byte[]> message, long number) {
-        message.headers()
-                .add(HEADER, Utils.utf8(checksum(Utils.wrapNullable(message.value())) + message.timestamp()))
+    /** Returns a copy of a record with a timestamp in milliseconds since the epoch, its stamp and its number. */
+    public static ProducerRecord<byte[], byte[]> stamped(
+            ProducerRecord<byte[], byte[]> message, long number, long timestamp) {
+        var copy = new ProducerRecord<>(
+                message.topic(), message.partition(), timestamp, message.key(), message.value(), message.headers());
+        copy.headers()
+                .add(HEADER, Utils.utf8(checksum(Utils.wrapNullable(message.value())) + timestamp))
                 .add(WorkloadRecords.NUMBER_HEADER, Utils.utf8(Long.toString(number)));
+        return copy;
     }
 
     /** Returns whether Sunder wrote a record as input. */

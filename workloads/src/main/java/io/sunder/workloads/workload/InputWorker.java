@@ -1,10 +1,7 @@
 package io.sunder.workloads.workload;
 
-import io.sunder.histories.history.event.ApplicationEvent;
+import io.sunder.histories.history.event.RunEvent;
 import io.sunder.histories.history.write.HistoryRecorder;
-import io.sunder.workloads.application.InputRecords.Numbered;
-import io.sunder.workloads.application.RecordCodec;
-import io.sunder.workloads.application.RecordCodec.Encoded;
 import io.sunder.workloads.client.AbortingProducer;
 import io.sunder.workloads.client.InputStamp;
 import io.sunder.workloads.client.ProducerSession;
@@ -12,6 +9,8 @@ import io.sunder.workloads.client.WorkloadRecords;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 
 /** Writes the input of an application in the order of its numbers, until it ends. No record is sent twice. */
 public final class InputWorker extends SendingWorker {
@@ -23,6 +22,16 @@ public final class InputWorker extends SendingWorker {
     private final InputStamp stamps;
     private final HistoryRecorder history;
     private Optional<Encoded> next = Optional.empty();
+
+    /**
+     * A record to write.
+     *
+     * @param message has a partition, and neither a timestamp nor a stamp
+     * @param aborted whether it is written in a transaction that is aborted
+     * @param announcement an event to record before the send
+     */
+    public record Encoded(
+            long number, ProducerRecord<byte[], byte[]> message, boolean aborted, Optional<RunEvent> announcement) {}
 
     /** The records to write. */
     public interface Feed {
@@ -65,14 +74,12 @@ public final class InputWorker extends SendingWorker {
         }
         OptionalInt process = session.takeIdle(STOP_CHECK_INTERVAL);
         if (process.isPresent() && awaitPermits(1, session::broken)) {
-            Numbered record = next.get().input();
-            var message = RecordCodec.stamped(next.get().message(), record.number(), clock.epochMillis());
-            int partition = records.partitions().indexOf(next.get().partition());
+            Encoded record = next.get();
+            var message = InputStamp.stamped(record.message(), record.number(), clock.epochMillis());
+            int partition = records.partitions().indexOf(new TopicPartition(message.topic(), message.partition()));
             next = Optional.empty();
             stamps.onSend(record.number(), records.name(partition));
-            if (record.original() != record.number()) {
-                history.record(new ApplicationEvent.InputRepeated(record.number(), record.original()));
-            }
+            record.announcement().ifPresent(history::record);
             if (record.aborted()) {
                 session.release(process.getAsInt());
                 aborting.write(partition, record.number(), message);

@@ -20,7 +20,6 @@ import io.sunder.harness.fault.random.RandomSchedule;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.histories.history.Percentile;
 import io.sunder.histories.history.Requirements;
-import io.sunder.workloads.application.Input;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
@@ -444,10 +443,8 @@ public record Scenario(
             application.environments().stream()
                     .flatMap(variables -> SecretSettings.missing(variables).stream())
                     .forEach(name -> missing.add(name + " (in its workload's 'env')"));
-            application.inputs().stream()
-                    .flatMap(input -> input.source() instanceof Input.Template given
-                            ? SecretSettings.missing(given.headers()).stream()
-                            : Stream.empty())
+            application.headers().stream()
+                    .flatMap(headers -> SecretSettings.missing(headers).stream())
                     .forEach(name -> missing.add(name + " (in the 'headers' of its workload's input)"));
             SecretSettings.missing(application.commands())
                     .forEach(key -> missing.add("a part of its workload's '" + key + "'"));

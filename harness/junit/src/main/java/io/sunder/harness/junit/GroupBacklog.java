@@ -1,7 +1,7 @@
 package io.sunder.harness.junit;
 
 import io.sunder.harness.decision.Item;
-import io.sunder.workloads.application.Backlog;
+import io.sunder.workloads.application.TopicLogs;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param named whether the test has named the groups, as opposed to taking all
  */
 record GroupBacklog(
-        Backlog.Logs logs, TestTopics.Start start, SortedMap<String, Set<TopicPartition>> groups, boolean named) {
+        TopicLogs logs, TestTopics.Start start, SortedMap<String, Set<TopicPartition>> groups, boolean named) {
 
     /** Returns why a result may still be repeated; empty once every group has committed all that it consumes. */
     Optional<Item> between(String input, String output) {

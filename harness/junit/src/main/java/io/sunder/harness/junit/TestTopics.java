@@ -66,9 +66,9 @@ final class TestTopics implements AutoCloseable {
                 .map(stored -> new TopicRecord(
                         new Partition(topic, stored.partition().partition()),
                         stored.message().offset(),
-                        stored.content().key(),
-                        stored.content().value(),
-                        stored.content().headers()))
+                        stored.key(),
+                        stored.value(),
+                        stored.headers()))
                 .toList();
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
-import io.sunder.workloads.application.Backlog;
+import io.sunder.workloads.application.TopicLogs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +102,7 @@ class EveryRecordOfTest {
     }
 
     /** Each topic has one partition with two readable records. The group "first" has committed all of "in". */
-    private record Stages(long committedBySecond, boolean openTransaction) implements Backlog.Logs {
+    private record Stages(long committedBySecond, boolean openTransaction) implements TopicLogs {
         @Override
         public List<TopicPartition> partitions(String topic) {
             return List.of(new TopicPartition(topic, 0));

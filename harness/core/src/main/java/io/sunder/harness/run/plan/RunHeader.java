@@ -11,7 +11,6 @@ import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.ProgressLimits;
 import io.sunder.histories.history.Provenance;
 import io.sunder.workloads.application.Application;
-import io.sunder.workloads.application.Input;
 import io.sunder.workloads.workload.TxnWorkload;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -109,18 +108,11 @@ public final class RunHeader {
 
     /**
      * Returns the share of the rate that the history shows as sends. Each offset committer takes up to two permits a
-     * second. An application's aborted input is no send, nor is input that goes elsewhere, and a file may end early.
+     * second.
      */
     private static Optional<HistoryHeader.Load> load(Scenario scenario) {
         WorkloadSettings workload = scenario.workload();
-        int percent = workload.application().stream()
-                .flatMap(application -> application.inputs().stream())
-                .mapToInt(input -> input.topic()
-                        .filter(_ -> input.source() instanceof Input.Template)
-                        .map(topic -> 100 - topic.abortedPercent())
-                        .orElse(0))
-                .min()
-                .orElse(100);
+        int percent = workload.application().map(Application::sentPercent).orElse(100);
         long sends = workload.get(Workload.RATE) - 2L * workload.get(TxnWorkload.OFFSET_COMMITTERS);
         return Optional.of(sends * percent / 100)
                 .filter(rate -> rate > 0)

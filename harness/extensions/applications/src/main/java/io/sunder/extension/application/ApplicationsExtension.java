@@ -6,6 +6,7 @@ import io.sunder.extension.application.run.ApplicationPart;
 import io.sunder.extension.application.scenario.ApplicationParser;
 import io.sunder.extension.application.scenario.ApplicationSyntax;
 import io.sunder.extension.application.scenario.ApplicationWriter;
+import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultProvider;
 import io.sunder.harness.fault.random.NemesisKind;
@@ -48,7 +49,7 @@ public final class ApplicationsExtension implements WorkloadProvider, FaultProvi
 
     @Override
     public Map<String, Object> write(WorkloadSettings settings) {
-        return settings.application().map(ApplicationWriter::entries).orElse(Map.of());
+        return ApplicationSpec.of(settings).map(ApplicationWriter::entries).orElse(Map.of());
     }
 
     @Override

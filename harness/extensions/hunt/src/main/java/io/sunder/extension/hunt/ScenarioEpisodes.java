@@ -129,9 +129,9 @@ final class ScenarioEpisodes implements Episodes {
         boolean produces = !application.writes().isEmpty();
         return TRANSACTION_APIS.contains(api)
                 ? produces
-                        && application.outputs().stream()
-                                .anyMatch(output -> output.guarantee() == ProcessingGuarantee.EXACTLY_ONCE
-                                        && !output.topics().isEmpty())
+                        && application.contract().outputs().stream()
+                                .anyMatch(output ->
+                                        output.guarantee() == ProcessingGuarantee.EXACTLY_ONCE && !output.isSink())
                 : produces || !api.equals("Produce");
     }
 

@@ -1,6 +1,7 @@
 package io.sunder.extension.application.crash;
 
 import io.sunder.extension.application.crash.CrashSweep.Conclusion;
+import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.cli.RunOutput;
@@ -33,7 +34,6 @@ import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.Warning.Advice;
-import io.sunder.workloads.application.Application;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -170,7 +170,7 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
     }
 
     private RunSettings settings(Scenario written, RuntimeChoice choice, Duration slowTime) {
-        Application application = CrashSweep.applicationOf(written);
+        ApplicationSpec application = CrashSweep.applicationOf(written);
         Scenario swept = keepFaults
                 ? written
                 : SweepSchedule.replacingFaults(

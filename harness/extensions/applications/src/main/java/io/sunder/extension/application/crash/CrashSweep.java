@@ -2,6 +2,7 @@ package io.sunder.extension.application.crash;
 
 import io.sunder.extension.application.crash.WindowSearch.Window;
 import io.sunder.extension.application.deployment.CrashPoint;
+import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.extension.simulation.runtime.SimulatedApplication;
 import io.sunder.extension.simulation.runtime.WorkerTuning;
 import io.sunder.harness.campaign.runs.ConfirmationRuns;
@@ -32,7 +33,6 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.Warning.Advice;
-import io.sunder.workloads.application.Application;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class CrashSweep {
     private static final String JOB = "crash-points";
 
     private final SavedRun run;
-    private final Application application;
+    private final ApplicationSpec application;
     private final Path directory;
     private final CrashRuns crashRuns;
     private final SweepSchedule schedule;
@@ -107,9 +107,8 @@ public final class CrashSweep {
     }
 
     /** Returns the application of a scenario, or throws a {@link UsageException}. */
-    public static Application applicationOf(Scenario scenario) {
-        return scenario.workload()
-                .application()
+    public static ApplicationSpec applicationOf(Scenario scenario) {
+        return ApplicationSpec.of(scenario.workload())
                 .orElseThrow(() -> new UsageException("crash points need the workload 'application', but "
                         + scenario.name() + " has another; 'sunder init --application' writes an example"));
     }
@@ -120,7 +119,7 @@ public final class CrashSweep {
     }
 
     /** Refuses another build of the application, which may have effects for which the run has no points. */
-    private static void requireUnchangedBuild(SavedRun run, Application application) {
+    private static void requireUnchangedBuild(SavedRun run, ApplicationSpec application) {
         Optional<String> recorded = RunException.wrapIo(
                         SimulationRecord.FILE + " cannot be read", () -> SimulationRecord.read(run.directory()))
                 .map(saved -> saved.builds().get("application"));

@@ -6,6 +6,7 @@ import io.sunder.extension.application.crash.PointSequence.Site;
 import io.sunder.extension.application.crash.WindowSearch.Window;
 import io.sunder.extension.application.deployment.CrashPoint;
 import io.sunder.extension.application.deployment.CrashPointLog;
+import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 
 /** Says what a sweep has observed, and what it has not tried. */
 record SweepReport(
-        Application application,
+        ApplicationSpec application,
         boolean exact,
         SweepSchedule schedule,
         List<CrashPoint> recorded,

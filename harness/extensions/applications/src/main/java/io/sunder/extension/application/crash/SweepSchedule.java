@@ -1,6 +1,8 @@
 package io.sunder.extension.application.crash;
 
 import io.sunder.extension.application.deployment.CrashPoint;
+import io.sunder.extension.application.workload.ApplicationSpec;
+import io.sunder.extension.application.workload.Output;
 import io.sunder.extension.simulation.fault.SlowDiskFault;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.LinkGroup;
@@ -13,8 +15,6 @@ import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.InstanceNames;
-import io.sunder.workloads.application.Application;
-import io.sunder.workloads.application.Output;
 import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ public final class SweepSchedule {
      * @param slowTime for how long each destination is slow
      */
     public static Scenario replacingFaults(
-            Scenario scenario, Application application, boolean exact, Duration slowTime) {
+            Scenario scenario, ApplicationSpec application, boolean exact, Duration slowTime) {
         int rate = scenario.workload().get(Workload.RATE);
         Duration forInputs =
                 rate == 0 ? Duration.ZERO : Duration.ofSeconds(MIN_BACKLOG).dividedBy(rate);
@@ -108,7 +108,7 @@ public final class SweepSchedule {
      * waits for only some of its sends is blocked if all are slow, so one partition of each topic is also slow alone.
      */
     private static List<Fault> slowSends(
-            Scenario scenario, Application application, Selector instances, boolean exact) {
+            Scenario scenario, ApplicationSpec application, Selector instances, boolean exact) {
         List<Fault> faults = new ArrayList<>();
         List<String> written = application.writes();
         if (!written.isEmpty()) {
@@ -174,7 +174,7 @@ public final class SweepSchedule {
      * Returns whether a program commits so rarely that slow sends may have ended before it did. That is also possible
      * if the application has read a topic, and has never committed.
      */
-    boolean mayMissCommits(Application application, List<CrashPoint> recorded) {
+    boolean mayMissCommits(ApplicationSpec application, List<CrashPoint> recorded) {
         if (!hasSlowSends()) {
             return false;
         }

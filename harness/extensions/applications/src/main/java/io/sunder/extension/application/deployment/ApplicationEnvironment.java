@@ -1,11 +1,11 @@
 package io.sunder.extension.application.deployment;
 
+import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.cluster.LoopbackPorts;
 import io.sunder.harness.cluster.Routes;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.error.ClusterException;
-import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.Application.Program;
 import io.sunder.workloads.application.Application.Service;
 import java.net.InetSocketAddress;
@@ -26,7 +26,7 @@ public final class ApplicationEnvironment {
     /** Stands for a service or a command in place of an instance's number. Their connections bypass the links. */
     public static final int NO_INSTANCE = 0;
 
-    private final Application application;
+    private final ApplicationSpec application;
     private final Path data;
     private final RunningProgram.Host host;
     private final Routes direct;
@@ -42,7 +42,7 @@ public final class ApplicationEnvironment {
      * @throws ClusterException if the directory is not writable
      */
     public ApplicationEnvironment(
-            Application application,
+            ApplicationSpec application,
             Path directory,
             ClientAccess kafka,
             IntFunction<Routes> links,
@@ -66,7 +66,7 @@ public final class ApplicationEnvironment {
                 .toList();
     }
 
-    public Application application() {
+    public ApplicationSpec application() {
         return application;
     }
 

@@ -1,5 +1,6 @@
 package io.sunder.extension.application.deployment;
 
+import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.harness.cluster.Routes;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.error.ClusterException;
@@ -63,7 +64,7 @@ public final class Deployment implements AutoCloseable {
             Supplier<ApplicationNetwork> network) {
         this.environment = environment;
         this.crashPoints = new CrashPointLog(environment);
-        Application application = environment.application();
+        ApplicationSpec application = environment.application();
         if (application.programs().stream()
                 .anyMatch(program -> program.launch().image().isEmpty())) {
             // Witnesses and fixed addresses need this list, so fail now if the system has none.

@@ -1,11 +1,11 @@
 package io.sunder.extension.application.run;
 
+import io.sunder.extension.application.workload.ApplicationSpec;
+import io.sunder.extension.application.workload.Output;
 import io.sunder.harness.link.trace.InstanceActivity.Snapshot;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.PartitionName;
-import io.sunder.workloads.application.Application;
-import io.sunder.workloads.application.Output;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.apache.kafka.common.internals.Topic;
  *
  * @param existingTopics returns the topics of the cluster
  */
-record ApplicationDiagnosis(Scenario scenario, Application application, Supplier<Set<String>> existingTopics) {
+record ApplicationDiagnosis(Scenario scenario, ApplicationSpec application, Supplier<Set<String>> existingTopics) {
     /** Returns why the application is not ready for input, or empty if it is. */
     Optional<String> notReading(Snapshot activity) {
         if (activity.connected().isEmpty() && !application.reads().isEmpty()) {

@@ -1,5 +1,8 @@
 package io.sunder.extension.application.run;
 
+import io.sunder.extension.application.workload.ApplicationSpec;
+import io.sunder.extension.application.workload.Input;
+import io.sunder.extension.application.workload.Output;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Capabilities;
 import io.sunder.harness.fault.Fault;
@@ -12,9 +15,6 @@ import io.sunder.harness.run.plan.Mismatch;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.histories.history.event.FaultEffects.Effect;
-import io.sunder.workloads.application.Application;
-import io.sunder.workloads.application.Input;
-import io.sunder.workloads.application.Output;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +25,7 @@ public final class ApplicationPart implements RunPart {
 
     @Override
     public List<Mismatch> validate(Scenario scenario, Capabilities cluster) {
-        scenario.workload()
-                .application()
+        ApplicationSpec.of(scenario.workload())
                 .flatMap(application -> problem(scenario, cluster, application))
                 .ifPresent(problem -> {
                     throw new ScenarioException(scenario.name(), problem);
@@ -34,7 +33,7 @@ public final class ApplicationPart implements RunPart {
         return List.of();
     }
 
-    private static Optional<String> problem(Scenario scenario, Capabilities cluster, Application application) {
+    private static Optional<String> problem(Scenario scenario, Capabilities cluster, ApplicationSpec application) {
 
         if (scenario.limits().traceMb() == 0) {
             return Optional.of("the workload application follows its instances in the protocol trace; remove"
@@ -69,7 +68,7 @@ public final class ApplicationPart implements RunPart {
                         + scenario.limits().minAcknowledged() + "; add records, or lower 'min-acknowledged'");
     }
 
-    private static boolean sendsToFixedPortOfImage(Application application) {
+    private static boolean sendsToFixedPortOfImage(ApplicationSpec application) {
         return application.launches().stream().allMatch(launch -> launch.image().isPresent())
                 && application.services().stream()
                         .allMatch(service -> service.address().isEmpty())
@@ -92,10 +91,7 @@ public final class ApplicationPart implements RunPart {
 
     @Override
     public void start(ActiveRun run) throws InterruptedException {
-        phase = run.context()
-                .scenario()
-                .workload()
-                .application()
+        phase = ApplicationSpec.of(run.context().scenario().workload())
                 .map(application -> new ApplicationPhase(run, application));
         if (phase.isPresent()) {
             phase.get().start();

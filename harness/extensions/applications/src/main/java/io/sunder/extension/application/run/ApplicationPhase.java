@@ -4,6 +4,8 @@ import io.sunder.extension.application.deployment.ApplicationInstance;
 import io.sunder.extension.application.run.ApplicationEnd.Outcome;
 import io.sunder.extension.application.run.ResultReader.Listing;
 import io.sunder.extension.application.run.ResultWait.Presence;
+import io.sunder.extension.application.workload.ApplicationSpec;
+import io.sunder.extension.application.workload.Output;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.phase.ActiveRun;
 import io.sunder.harness.run.phase.ScheduleClock;
@@ -18,8 +20,6 @@ import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.histories.verdict.Warning.Advice;
-import io.sunder.workloads.application.Application;
-import io.sunder.workloads.application.Output;
 import io.sunder.workloads.application.StoredRecord;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +33,13 @@ final class ApplicationPhase {
     private final ActiveRun active;
     private final RunContext run;
     private final HistoryRecorder history;
-    private final Application application;
+    private final ApplicationSpec application;
     private final RunningApplication running;
     private final Optional<InputSender> sender;
     private final ResultReader reader;
     private final ExpectedResults expected;
 
-    ApplicationPhase(ActiveRun active, Application application) {
+    ApplicationPhase(ActiveRun active, ApplicationSpec application) {
         this.active = active;
         this.run = active.context();
         this.history = active.journal().recorder();

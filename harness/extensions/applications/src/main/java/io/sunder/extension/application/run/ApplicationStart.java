@@ -3,15 +3,15 @@ package io.sunder.extension.application.run;
 import io.sunder.extension.application.deployment.ApplicationInstance;
 import io.sunder.extension.application.deployment.ServiceProcess;
 import io.sunder.extension.application.run.ResultReader.Listing;
+import io.sunder.extension.application.workload.ApplicationSpec;
+import io.sunder.extension.application.workload.Output;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.link.trace.InstanceActivity.Snapshot;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.histories.verdict.Warning.Advice;
-import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.Application.Program;
 import io.sunder.workloads.application.Application.Service;
-import io.sunder.workloads.application.Output;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -37,7 +37,7 @@ final class ApplicationStart {
     private final RunningApplication running;
     private final ResultReader reader;
     private final RunContext run;
-    private final Application application;
+    private final ApplicationSpec application;
     private final ApplicationDiagnosis diagnosis;
 
     /** Returns why the application is not ready, or empty if it is. */

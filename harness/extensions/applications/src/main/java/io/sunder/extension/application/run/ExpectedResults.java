@@ -2,9 +2,9 @@ package io.sunder.extension.application.run;
 
 import io.sunder.extension.application.run.ResultReader.Listing;
 import io.sunder.extension.application.run.ResultWait.Presence;
+import io.sunder.extension.application.workload.InputRecords.Numbered;
+import io.sunder.extension.application.workload.Output;
 import io.sunder.histories.history.event.ApplicationResult;
-import io.sunder.workloads.application.InputRecords.Numbered;
-import io.sunder.workloads.application.Output;
 import io.sunder.workloads.application.StoredRecord;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,7 +56,7 @@ final class ExpectedResults {
                 sender.isPresent() ? sent : written.stream().map(this::inputOf).toList();
         List<String> lines = sender.isPresent()
                 ? input.stream().map(Numbered::json).toList()
-                : written.stream().map(record -> record.json(inputOf(record))).toList();
+                : written.stream().map(record -> inputOf(record).json(record)).toList();
         Map<Output, List<ApplicationResult>> expected = new HashMap<>();
         for (Output output : running.application().outputs()) {
             if (output.expected() instanceof Output.Expected.Command given) {

@@ -3,6 +3,7 @@ package io.sunder.extension.application.run;
 import io.sunder.extension.application.run.ApplicationEnd.Outcome;
 import io.sunder.extension.application.run.ResultReader.Listing;
 import io.sunder.extension.application.run.ResultWait.Presence;
+import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.harness.cluster.evidence.NodeData;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.error.RunException;
@@ -13,10 +14,9 @@ import io.sunder.harness.run.phase.TestBed;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.workloads.application.Application;
-import io.sunder.workloads.application.RecordCodec;
-import io.sunder.workloads.application.RecordCodec.Encoded;
 import io.sunder.workloads.application.StoredRecord;
+import io.sunder.workloads.client.InputStamp;
+import io.sunder.workloads.workload.InputWorker.Encoded;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,10 +32,10 @@ import org.apache.kafka.common.KafkaException;
 final class FaultFreeRun {
     private final RunContext run;
     private final TestBed tested;
-    private final Application application;
+    private final ApplicationSpec application;
 
     /** Creates the second run of {@code original}, whose cluster {@code tested} is still running. */
-    FaultFreeRun(RunContext original, TestBed tested, Application application) {
+    FaultFreeRun(RunContext original, TestBed tested, ApplicationSpec application) {
         Scenario scenario = original.scenario().withFaults(List.of()).withoutNemesis();
         Path directory = original.directory().faultFree();
         RunException.wrapIo(directory + " cannot be created", () -> Files.createDirectories(directory));
@@ -101,9 +101,9 @@ final class FaultFreeRun {
                         .toList());
         running.topics()
                 .write(IntStream.range(0, input.size())
-                        .mapToObj(i -> RecordCodec.stamped(
+                        .mapToObj(i -> InputStamp.stamped(
                                 encoded.get(i).message(),
-                                encoded.get(i).input().number(),
+                                encoded.get(i).number(),
                                 input.get(i).message().timestamp()))
                         .toList());
     }

@@ -1,13 +1,15 @@
 package io.sunder.extension.application.run;
 
+import io.sunder.extension.application.workload.ApplicationSpec;
+import io.sunder.extension.application.workload.Input;
+import io.sunder.extension.application.workload.InputRecords;
+import io.sunder.extension.application.workload.InputRecords.Numbered;
+import io.sunder.extension.application.workload.RecordCodec;
 import io.sunder.harness.scenario.TopicSpec;
-import io.sunder.workloads.application.Application;
-import io.sunder.workloads.application.Input;
-import io.sunder.workloads.application.InputRecords;
-import io.sunder.workloads.application.InputRecords.Numbered;
-import io.sunder.workloads.application.RecordCodec;
-import io.sunder.workloads.application.RecordCodec.Encoded;
+import io.sunder.histories.history.event.ApplicationEvent;
+import io.sunder.histories.history.event.RunEvent;
 import io.sunder.workloads.workload.InputWorker;
+import io.sunder.workloads.workload.InputWorker.Encoded;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -31,7 +33,7 @@ final class InputFeed implements InputWorker.Feed {
 
     /** If the application's input is sent, the records are those of the probe topic. */
     InputFeed(RunningApplication running) {
-        Application application = running.application();
+        ApplicationSpec application = running.application();
         this.running = running;
         this.input = application.reads().isEmpty()
                 ? new InputRecords(
@@ -82,16 +84,24 @@ final class InputFeed implements InputWorker.Feed {
             }
             return records.stream()
                     .map(record -> new Encoded(
-                            record,
+                            record.number(),
                             RecordCodec.encode(
                                     record,
                                     Optional.ofNullable(printed.get(record.number())),
                                     Objects.requireNonNull(
-                                            partitions.get(topicOf(record).name())))))
+                                            partitions.get(topicOf(record).name()))),
+                            record.aborted(),
+                            announcement(record)))
                     .toList();
         } catch (ListingException | IllegalArgumentException e) {
             throw running.failure(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static Optional<RunEvent> announcement(Numbered record) {
+        return record.original() == record.number()
+                ? Optional.empty()
+                : Optional.of(new ApplicationEvent.InputRepeated(record.number(), record.original()));
     }
 
     private static Input.Topic topicOf(Numbered record) {

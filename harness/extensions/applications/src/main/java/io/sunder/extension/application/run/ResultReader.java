@@ -1,14 +1,14 @@
 package io.sunder.extension.application.run;
 
 import io.sunder.extension.application.deployment.ShellCommand;
+import io.sunder.extension.application.workload.ApplicationSpec;
+import io.sunder.extension.application.workload.IdLocation;
+import io.sunder.extension.application.workload.Output;
+import io.sunder.extension.application.workload.RecordCodec;
+import io.sunder.extension.application.workload.ResultIds;
+import io.sunder.extension.application.workload.TextRecord;
 import io.sunder.histories.history.event.ApplicationResult;
-import io.sunder.workloads.application.Application;
-import io.sunder.workloads.application.IdLocation;
-import io.sunder.workloads.application.Output;
-import io.sunder.workloads.application.RecordCodec;
-import io.sunder.workloads.application.ResultIds;
 import io.sunder.workloads.application.StoredRecord;
-import io.sunder.workloads.application.TextRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -139,7 +139,7 @@ final class ResultReader {
     private List<TextRecord> decode(List<StoredRecord> records, Optional<String> command)
             throws ListingException, InterruptedException {
         if (command.isEmpty()) {
-            return records.stream().map(StoredRecord::content).toList();
+            return records.stream().map(TextRecord::of).toList();
         }
         List<String> added = records.stream()
                 .map(RecordCodec::toDecode)
@@ -175,7 +175,7 @@ final class ResultReader {
     }
 
     private Optional<ApplicationResult> traced(StoredRecord record, Stream<Output> first) {
-        Application application = running.application();
+        ApplicationSpec application = running.application();
         List<IdLocation> places = Stream.concat(first, application.outputs().stream())
                 .filter(Output::isOnePerInput)
                 .map(Output::id)

@@ -5,15 +5,15 @@ import io.sunder.extension.application.deployment.ApplicationInstance;
 import io.sunder.extension.application.deployment.ApplicationNetwork;
 import io.sunder.extension.application.deployment.Deployment;
 import io.sunder.extension.application.deployment.ShellCommand;
+import io.sunder.extension.application.workload.ApplicationSpec;
+import io.sunder.extension.application.workload.InputRecords;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.link.trace.InstanceActivity;
 import io.sunder.harness.run.phase.TestBed;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.ApplicationTopics;
-import io.sunder.workloads.application.InputRecords;
 import io.sunder.workloads.application.StoredRecord;
 import java.time.Duration;
 import java.util.Comparator;
@@ -27,14 +27,15 @@ import org.apache.kafka.common.KafkaException;
 final class RunningApplication implements AutoCloseable {
     private final RunContext run;
     private final TestBed bed;
-    private final Application application;
+    private final ApplicationSpec application;
     private final InputRecords input;
     private final ApplicationEnvironment environment;
     private final ApplicationTopics topics;
     private final Deployment deployment;
 
     /** Prepares the application and the links to its services, without starting anything. */
-    RunningApplication(RunContext run, TestBed bed, Application application, ApplicationInstance.Listener listener) {
+    RunningApplication(
+            RunContext run, TestBed bed, ApplicationSpec application, ApplicationInstance.Listener listener) {
         this.run = run;
         this.bed = bed;
         this.application = application;
@@ -66,7 +67,7 @@ final class RunningApplication implements AutoCloseable {
     }
 
     /** Returns the input of a scenario's application, or throws a {@link ScenarioException} if a file is invalid. */
-    static InputRecords input(Scenario scenario, Application application) {
+    static InputRecords input(Scenario scenario, ApplicationSpec application) {
         try {
             return InputRecords.of(application, scenario.seed());
         } catch (IllegalArgumentException e) {
@@ -78,7 +79,7 @@ final class RunningApplication implements AutoCloseable {
         return run;
     }
 
-    Application application() {
+    ApplicationSpec application() {
         return application;
     }
 

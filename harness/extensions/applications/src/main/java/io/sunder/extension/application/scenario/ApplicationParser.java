@@ -1,5 +1,12 @@
 package io.sunder.extension.application.scenario;
 
+import io.sunder.extension.application.workload.ApplicationSpec;
+import io.sunder.extension.application.workload.ComparedContent;
+import io.sunder.extension.application.workload.IdLocation;
+import io.sunder.extension.application.workload.Input;
+import io.sunder.extension.application.workload.JsonPath;
+import io.sunder.extension.application.workload.Output;
+import io.sunder.extension.application.workload.Output.Expected;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.io.yaml.ParseErrors;
 import io.sunder.harness.io.yaml.YamlValue;
@@ -11,12 +18,6 @@ import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.Application.Launch;
 import io.sunder.workloads.application.Application.Program;
 import io.sunder.workloads.application.Application.Service;
-import io.sunder.workloads.application.ComparedContent;
-import io.sunder.workloads.application.IdLocation;
-import io.sunder.workloads.application.Input;
-import io.sunder.workloads.application.JsonPath;
-import io.sunder.workloads.application.Output;
-import io.sunder.workloads.application.Output.Expected;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ public final class ApplicationParser {
     private ApplicationParser() {}
 
     /** Parses the entries of a workload, and rejects those that contradict each other. */
-    public static Application parse(Entries workload) {
+    public static ApplicationSpec parse(Entries workload) {
         List<Program> programs = programs(workload);
         List<String> reads =
                 workload.find("reads").map(value -> topics(value, List.of())).orElse(List.of());
@@ -45,7 +46,7 @@ public final class ApplicationParser {
                     .error(
                             "with 'send', one of several outputs must have 'expected: one-per-input', which shows the inputs that were accepted");
         }
-        return new Application(
+        return new ApplicationSpec(
                 directory(workload),
                 environment(workload),
                 services(workload, programs),

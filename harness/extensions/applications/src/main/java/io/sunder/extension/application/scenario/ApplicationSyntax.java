@@ -2,6 +2,9 @@ package io.sunder.extension.application.scenario;
 
 import static io.sunder.harness.io.yaml.KeySyntax.key;
 
+import io.sunder.extension.application.workload.IdLocation;
+import io.sunder.extension.application.workload.Input;
+import io.sunder.extension.application.workload.JsonPath;
 import io.sunder.harness.fault.InstanceSelector;
 import io.sunder.harness.io.yaml.ChoiceSyntax;
 import io.sunder.harness.io.yaml.DictionarySyntax;
@@ -14,9 +17,6 @@ import io.sunder.harness.io.yaml.Syntax;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.ApplicationContract.Compare;
 import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
-import io.sunder.workloads.application.IdLocation;
-import io.sunder.workloads.application.Input;
-import io.sunder.workloads.application.JsonPath;
 import java.util.List;
 import java.util.stream.Stream;
 

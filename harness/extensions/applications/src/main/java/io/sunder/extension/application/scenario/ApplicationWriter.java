@@ -1,17 +1,17 @@
 package io.sunder.extension.application.scenario;
 
+import io.sunder.extension.application.workload.ApplicationSpec;
+import io.sunder.extension.application.workload.ComparedContent;
+import io.sunder.extension.application.workload.IdLocation;
+import io.sunder.extension.application.workload.Input;
+import io.sunder.extension.application.workload.JsonPath;
+import io.sunder.extension.application.workload.Output;
+import io.sunder.extension.application.workload.Output.Expected;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.ApplicationContract.Compare;
-import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.Application.Launch;
-import io.sunder.workloads.application.ComparedContent;
-import io.sunder.workloads.application.IdLocation;
-import io.sunder.workloads.application.Input;
-import io.sunder.workloads.application.JsonPath;
-import io.sunder.workloads.application.Output;
-import io.sunder.workloads.application.Output.Expected;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
 public final class ApplicationWriter {
     private ApplicationWriter() {}
 
-    public static Map<String, Object> entries(Application application) {
+    public static Map<String, Object> entries(ApplicationSpec application) {
         Map<String, Object> services = new LinkedHashMap<>();
         application
                 .services()

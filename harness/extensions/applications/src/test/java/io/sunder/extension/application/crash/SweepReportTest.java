@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.extension.application.crash.WindowSearch.Window;
 import io.sunder.extension.application.deployment.CrashPoint;
+import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
@@ -12,7 +13,6 @@ import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.workloads.application.Application;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ class SweepReportTest {
                 "s.yaml",
                 "name: s\nworkload: {name: application, guarantee: exactly-once, reads: a, writes: b, " + programs
                         + "}");
-        Application application = CrashSweep.applicationOf(scenario);
+        ApplicationSpec application = CrashSweep.applicationOf(scenario);
         SweepSchedule schedule = new SweepSchedule(scenario);
         List<CrashPoint> points = List.of(SEND, COMMIT);
         PointSequence sequence = new PointSequence(

@@ -1,10 +1,10 @@
 package io.sunder.extension.application.deployment;
 
+import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.cluster.Routes;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.workloads.application.Application;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -19,13 +19,14 @@ public final class Deployments {
      * Returns the environment of a workload with some keys. Instance N has the broker {@code 127.0.0.1:port.apply(N)}.
      */
     public static ApplicationEnvironment environment(String keys, Path directory, IntUnaryOperator port) {
-        Application application = ScenarioFile.parse(
+        ApplicationSpec application = ScenarioFile.parse(
                         directory.resolve("s.yaml").toString(),
                         "{name: s, workload: {name: application, directory: '" + directory
                                 + "', writes: b, guarantee: exactly-once, "
                                 + (keys.contains("send") ? "" : "reads: a, ") + keys + "}}")
                 .workload()
                 .application()
+                .map(ApplicationSpec.class::cast)
                 .orElseThrow();
         IntFunction<ClientAccess> access = number -> new ClientAccess("127.0.0.1:" + port.applyAsInt(number), Map.of());
         return new ApplicationEnvironment(

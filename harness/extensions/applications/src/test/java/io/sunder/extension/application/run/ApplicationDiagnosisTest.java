@@ -3,6 +3,7 @@ package io.sunder.extension.application.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.link.trace.InstanceActivity.Snapshot;
 import io.sunder.harness.run.Validation;
@@ -28,7 +29,7 @@ class ApplicationDiagnosisTest {
 
     private final Scenario scenario = ScenarioFile.parse("s.yaml", YAML.formatted(""));
     private final ApplicationDiagnosis diagnosis = new ApplicationDiagnosis(
-            scenario, scenario.workload().application().orElseThrow(), () -> Set.of("in", "out", "other"));
+            scenario, ApplicationSpec.of(scenario.workload()).orElseThrow(), () -> Set.of("in", "out", "other"));
 
     private static Snapshot fetching(Map<String, Long> offsets, String... named) {
         return new Snapshot(BOTH, BOTH, BOTH, Set.of(named), Set.of(), offsets, Map.of(), false);

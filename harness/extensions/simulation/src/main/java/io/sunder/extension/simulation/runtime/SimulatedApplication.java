@@ -8,7 +8,6 @@ import io.sunder.histories.history.IoReason;
 import io.sunder.simulator.application.ApplicationClasses;
 import io.sunder.simulator.application.JavaCommand;
 import io.sunder.workloads.application.Application;
-import io.sunder.workloads.application.Input;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +51,7 @@ public final class SimulatedApplication {
                 obstacles.add("the command of '" + key + "', which would connect from the outside");
             }
         });
-        if (application.inputs().stream().anyMatch(input -> input.destination() instanceof Input.Command)) {
+        if (application.isSentByCommand()) {
             obstacles.add("a command that sends the input");
         }
 

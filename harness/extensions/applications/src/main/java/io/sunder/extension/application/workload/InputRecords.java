@@ -1,7 +1,8 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.read.TextFile;
+import io.sunder.workloads.application.StoredRecord;
 import io.sunder.workloads.time.Clock;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The input of an application. Records are numbered from 1, and the topics take turns. A record depends only on the
@@ -69,6 +71,18 @@ public final class InputRecords {
             return content.addTo(JsonText.MAPPER.createObjectNode().put("id", original))
                     .toString();
         }
+
+        /** Returns the line that the command of {@code expected} gets for this input, given its record in a topic. */
+        public String json(StoredRecord stored) {
+            ObjectNode json = JsonText.MAPPER
+                    .createObjectNode()
+                    .put("id", original)
+                    .put("topic", stored.message().topic())
+                    .put("partition", stored.message().partition())
+                    .put("offset", stored.message().offset())
+                    .put("timestamp", stored.message().timestamp());
+            return content.addTo(json).toString();
+        }
     }
 
     /**
@@ -101,7 +115,7 @@ public final class InputRecords {
     }
 
     /** Returns the input of an application. Throws like the constructor. */
-    public static InputRecords of(Application application, long seed) {
+    public static InputRecords of(ApplicationSpec application, long seed) {
         Optional<IdLocation> id = application.outputs().stream()
                 .filter(Output::isOnePerInput)
                 .map(Output::id)

@@ -1,7 +1,8 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
 import io.sunder.histories.history.ApplicationContract.Compare;
 import io.sunder.histories.history.event.ApplicationResult;
+import io.sunder.workloads.application.StoredRecord;
 import io.sunder.workloads.client.WorkloadRecords;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ public final class ResultIds {
      */
     public static Optional<ApplicationResult> traced(
             StoredRecord record, List<IdLocation> places, List<Input> inputs, InputRecords input) {
-        TextRecord content = record.content();
+        TextRecord content = TextRecord.of(record);
         return Stream.concat(inputs.stream().flatMap(one -> input.placesOfId(one).stream()), places.stream())
                 .flatMap(location -> location.find(content).flatMap(input::numberOf).stream())
                 .findFirst()

@@ -1,4 +1,4 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.workloads.application.InputRecords.Numbered;
+import io.sunder.extension.application.workload.InputRecords.Numbered;
+import io.sunder.workloads.application.StoredRecord;
+import io.sunder.workloads.client.InputStamp;
 import io.sunder.workloads.client.WorkloadRecords;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,7 +83,7 @@ class InputRecordsTest {
 
     @Test
     void sundersReadersFindTheNumberOfARecord() {
-        var message = RecordCodec.stamped(new ProducerRecord<>("a", 0, null, new byte[1]), 317, 5);
+        var message = InputStamp.stamped(new ProducerRecord<>("a", 0, null, new byte[1]), 317, 5);
 
         byte[] payload = WorkloadRecords.headerPayload(message.headers().toArray(), true);
 
@@ -192,7 +194,7 @@ class InputRecordsTest {
 
     @Test
     void aCopyOfTheHeadersDoesNotMakeARecordSunders() {
-        var own = RecordCodec.stamped(new ProducerRecord<>("a", 0, null, new byte[] {1}), 7, 5);
+        var own = InputStamp.stamped(new ProducerRecord<>("a", 0, null, new byte[] {1}), 7, 5);
         BiFunction<Long, byte[], Optional<Long>> number = (time, value) -> new StoredRecord(new ConsumerRecord<>(
                         "a", 0, 0, time, TimestampType.CREATE_TIME, 0, 0, null, value, own.headers(), Optional.empty()))
                 .number();

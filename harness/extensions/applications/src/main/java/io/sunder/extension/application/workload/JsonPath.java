@@ -1,4 +1,4 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
 import java.util.Optional;
 import java.util.regex.Pattern;

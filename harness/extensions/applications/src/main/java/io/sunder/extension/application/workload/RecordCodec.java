@@ -1,13 +1,12 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
+import io.sunder.extension.application.workload.InputRecords.Numbered;
 import io.sunder.histories.history.event.ApplicationResult;
-import io.sunder.workloads.application.InputRecords.Numbered;
-import io.sunder.workloads.client.InputStamp;
+import io.sunder.workloads.application.StoredRecord;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,13 +17,6 @@ import tools.jackson.databind.node.ObjectNode;
  * the {@code value} that it has converted. Bytes are in Base64.
  */
 public final class RecordCodec {
-    /** An input, and its record without a timestamp. */
-    public record Encoded(Numbered input, ProducerRecord<byte[], byte[]> message) {
-        public TopicPartition partition() {
-            return new TopicPartition(message.topic(), message.partition());
-        }
-    }
-
     private RecordCodec() {}
 
     /** Returns the line that the command of {@code encode} gets. */
@@ -71,22 +63,13 @@ public final class RecordCodec {
         }
     }
 
-    /** Returns a copy of an encoded record with a timestamp in milliseconds since the epoch, and with its number. */
-    public static ProducerRecord<byte[], byte[]> stamped(
-            ProducerRecord<byte[], byte[]> message, long number, long timestamp) {
-        var copy = new ProducerRecord<>(
-                message.topic(), message.partition(), timestamp, message.key(), message.value(), message.headers());
-        InputStamp.add(copy, number);
-        return copy;
-    }
-
     /** Returns the line that the command of {@code decode} gets. */
     public static String toDecode(StoredRecord record) {
         Function<byte[], String> base64 = Base64.getEncoder()::encodeToString;
         return new TextRecord(
                         Optional.ofNullable(record.message().key()).map(base64),
                         Optional.ofNullable(record.message().value()).map(base64),
-                        record.content().headers())
+                        record.headers())
                 .addTo(withTopic(record.message().topic()))
                 .toString();
     }
@@ -94,7 +77,7 @@ public final class RecordCodec {
     /** Returns a record with the parts that the command of {@code decode} has printed. Throws like {@link #encode}. */
     public static TextRecord decode(StoredRecord record, String printed) {
         JsonNode given = parse("decode", printed);
-        TextRecord plain = record.content();
+        TextRecord plain = TextRecord.of(record);
         return new TextRecord(
                 given.has("key") ? TextRecord.field(given.get("key")) : plain.key(),
                 given.has("value") ? TextRecord.field(given.get("value")) : plain.value(),

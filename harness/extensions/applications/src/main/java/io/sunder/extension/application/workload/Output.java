@@ -1,4 +1,4 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
 import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.ApplicationContract.Compare;

@@ -1,4 +1,4 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

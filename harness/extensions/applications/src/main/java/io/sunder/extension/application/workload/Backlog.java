@@ -1,5 +1,6 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
+import io.sunder.workloads.application.TopicLogs;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -46,21 +47,6 @@ public record Backlog(
         uncommitted = List.copyOf(uncommitted);
     }
 
-    /** The logs and the group coordinators of a cluster. A method throws a {@code KafkaException} if it fails. */
-    public interface Logs {
-        /** Returns the partitions of a topic. */
-        List<TopicPartition> partitions(String topic);
-
-        /** Returns a group's committed offsets, without those that a transaction is about to replace. */
-        Map<TopicPartition, Long> stableOffsets(String group);
-
-        /** Returns whether the last stable offset is below the high watermark. */
-        boolean hasOpenTransaction(TopicPartition partition);
-
-        /** Returns whether a committed record is at or after an offset. Markers and aborted records do not count. */
-        boolean hasRecordFrom(TopicPartition partition, long offset);
-    }
-
     /**
      * Queries the backlog.
      *
@@ -68,7 +54,7 @@ public record Backlog(
      * @param fetched the offset of the latest fetch by partition, which is used for input that no group consumes
      */
     public static Backlog of(
-            Application application, Logs logs, Map<String, Set<String>> groups, Map<String, Long> fetched) {
+            ApplicationSpec application, TopicLogs logs, Map<String, Set<String>> groups, Map<String, Long> fetched) {
         List<Position> positions = new ArrayList<>();
         Set<String> withoutGroup = new TreeSet<>(application.reads());
         new TreeMap<>(groups).forEach((group, topics) -> {
@@ -113,7 +99,7 @@ public record Backlog(
     }
 
     private record Position(TopicPartition partition, long offset, String reader) {
-        State state(long fetched, Logs logs) {
+        State state(long fetched, TopicLogs logs) {
             if (!logs.hasRecordFrom(partition, offset)) {
                 return State.FINISHED;
             }
@@ -124,7 +110,7 @@ public record Backlog(
         }
     }
 
-    private static List<String> openTransactions(List<Position> positions, List<String> writes, Logs logs) {
+    private static List<String> openTransactions(List<Position> positions, List<String> writes, TopicLogs logs) {
         Set<TopicPartition> written = new HashSet<>();
         writes.forEach(topic -> written.addAll(logs.partitions(topic)));
         positions.forEach(position -> written.add(position.partition));

@@ -1,14 +1,13 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.extension.application.workload.Output.Expected;
 import io.sunder.histories.history.ApplicationContract.Compare;
 import io.sunder.histories.history.event.ApplicationResult;
-import io.sunder.workloads.application.Output.Expected;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ResultIdsTest {
     private static ResultIds ids(String id, Expected expected, Compare compare, ComparedContent content) {
-        Application application =
+        ApplicationSpec application =
                 Applications.of(id, expected, compare, content, Input.of("a", Input.Template.DEFAULT));
         return new ResultIds(application.outputs().get(0), InputRecords.of(application, 1)::numberOf);
     }
@@ -53,14 +52,6 @@ class ResultIdsTest {
                 line -> id.find(TextRecord.parse(line, id.lineFormat()).orElseThrow());
         assertEquals(Optional.of("17"), find.apply("3 items in order 17."));
         assertEquals(Optional.empty(), find.apply("17"));
-    }
-
-    @Test
-    void binaryNumbersAreRead() {
-        assertEquals(
-                Optional.of("65"),
-                TextRecord.text(ByteBuffer.allocate(8).putLong(65).array()));
-        assertEquals(Optional.of("1234"), TextRecord.text(new byte[] {'1', '2', '3', '4'}));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
 import io.sunder.histories.history.event.ApplicationResult;
 import java.util.List;

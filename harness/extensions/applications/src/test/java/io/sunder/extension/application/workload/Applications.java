@@ -1,8 +1,9 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
+import io.sunder.extension.application.workload.Output.Expected;
 import io.sunder.histories.history.ApplicationContract.Compare;
 import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
-import io.sunder.workloads.application.Output.Expected;
+import io.sunder.workloads.application.Application;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +13,13 @@ import java.util.Optional;
 public final class Applications {
     private Applications() {}
 
-    static Application reading(Input... inputs) {
+    static ApplicationSpec reading(Input... inputs) {
         return of("value", new Expected.OnePerInput(), Compare.ALL, new ComparedContent.Value(), inputs);
     }
 
-    public static Application of(
+    public static ApplicationSpec of(
             String id, Expected expected, Compare compare, ComparedContent content, Input... inputs) {
-        return new Application(
+        return new ApplicationSpec(
                 Path.of("/"),
                 Map.of(),
                 List.of(),

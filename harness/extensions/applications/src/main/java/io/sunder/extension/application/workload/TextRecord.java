@@ -1,15 +1,11 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import io.sunder.workloads.application.StoredRecord;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,35 +15,9 @@ public record TextRecord(Optional<String> key, Optional<String> value, Map<Strin
         headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
     }
 
-    /**
-     * Returns text as it is. Other data of four or eight bytes is a number, as Kafka's serializers write it, and the
-     * rest is hexadecimal.
-     */
-    static Optional<String> text(byte @Nullable [] bytes) {
-        if (bytes == null) {
-            return Optional.empty();
-        }
-        return printable(bytes)
-                .or(() -> Optional.of(
-                        switch (bytes.length) {
-                            case Integer.BYTES ->
-                                Integer.toString(ByteBuffer.wrap(bytes).getInt());
-                            case Long.BYTES ->
-                                Long.toString(ByteBuffer.wrap(bytes).getLong());
-                            default -> "0x" + HexFormat.of().formatHex(bytes);
-                        }));
-    }
-
-    private static Optional<String> printable(byte[] bytes) {
-        try {
-            return Optional.of(StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(bytes))
-                            .toString())
-                    .filter(text -> text.chars().noneMatch(c -> c < ' ' && "\t\r\n".indexOf(c) < 0));
-        } catch (CharacterCodingException e) {
-            return Optional.empty();
-        }
+    /** Returns a record of a topic as text. */
+    public static TextRecord of(StoredRecord record) {
+        return new TextRecord(record.key(), record.value(), record.headers());
     }
 
     /** Parses a line of a file or of a command's output. Returns empty if the line does not have the format. */

@@ -1,9 +1,10 @@
-package io.sunder.workloads.application;
+package io.sunder.extension.application.workload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.workloads.application.TopicLogs;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,12 +17,12 @@ class BacklogTest {
     private static final TopicPartition IN = new TopicPartition("in", 0);
     private static final TopicPartition REPARTITION = new TopicPartition("repartition", 0);
 
-    private final Application application = Applications.reading(Input.of("in", Input.Template.DEFAULT));
+    private final ApplicationSpec application = Applications.reading(Input.of("in", Input.Template.DEFAULT));
     private final Map<TopicPartition, Long> committed = new HashMap<>();
     private final Set<String> open = new HashSet<>();
 
     /** Each topic has one partition, whose last committed record is at offset 9. */
-    private final Backlog.Logs logs = new Backlog.Logs() {
+    private final TopicLogs logs = new TopicLogs() {
         @Override
         public List<TopicPartition> partitions(String topic) {
             return List.of(new TopicPartition(topic, 0));
