@@ -6,7 +6,6 @@ import io.sunder.harness.campaign.runs.Origin;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunKey;
-import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.triage.TriagedJob;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.scenario.Scenario;
@@ -53,8 +52,8 @@ record CampaignJob(CampaignSources sources, Set<RunKey> planned, ResultFile jour
      * real nodes, or after any change of the build, that run may pass or find something else.
      */
     @Override
-    public RunKey keyOfAdded(RunSummary result) {
-        RunKey key = result.key();
+    public RunKey keyOfAdded(RunKey own) {
+        RunKey key = own;
         while (planned.contains(key) || !journal.latest(List.of(key)).isEmpty()) {
             key = key.asEarlier();
         }

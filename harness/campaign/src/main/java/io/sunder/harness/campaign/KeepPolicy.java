@@ -2,11 +2,11 @@ package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +35,7 @@ public final class KeepPolicy implements UnaryOperator<RunSummary> {
         this.runsWithNodes = runsWithNodes;
         earlier.stream()
                 .filter(result -> result.directory().isPresent() && result.hasVerdict())
-                .filter(result -> result.status() != Status.VALID || hasAllowedDamage(result))
+                .filter(result -> !result.hasVerdict(Outcome.VALID) || hasAllowedDamage(result))
                 .forEach(this::count);
     }
 
@@ -61,7 +61,7 @@ public final class KeepPolicy implements UnaryOperator<RunSummary> {
     }
 
     private static boolean hasAllowedDamage(RunSummary result) {
-        return result.status() == Status.VALID && result.guarantees().hasAllowedDamage();
+        return result.hasVerdict(Outcome.VALID) && result.guarantees().hasAllowedDamage();
     }
 
     private int count(RunSummary result) {

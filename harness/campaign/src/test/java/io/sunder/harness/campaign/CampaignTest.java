@@ -44,7 +44,7 @@ class CampaignTest {
             RunSummary result = scenario.seed() == 2
                     ? Results.invalid(scenario.name(), 2)
                     : Results.valid(scenario.name(), scenario.seed());
-            return result.withRunPath(run.path().toString());
+            return result.movedTo(run.path().toString());
         };
         return campaign.run(new ParallelRunner(new OngoingRuns(), executor, System::nanoTime), (attempt, result) -> {});
     }

@@ -27,7 +27,7 @@ class KeepPolicyTest {
         Files.createDirectories(run.path().resolve("application/data"));
         Files.createFile(run.path().resolve("application/instance-1.log"));
         Files.createDirectories(run.path().resolve("fault-free/nodes"));
-        RunSummary kept = policy.apply(result.withRunPath(run.path().toString()));
+        RunSummary kept = policy.apply(result.movedTo(run.path().toString()));
         assertEquals(Files.exists(run.path()), kept.directory().isPresent());
         return run;
     }

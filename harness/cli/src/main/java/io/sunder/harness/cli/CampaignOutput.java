@@ -26,6 +26,7 @@ import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.verdict.Plurals;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,7 +90,7 @@ public final class CampaignOutput implements ResultListener {
                         done,
                         planned,
                         result.key(),
-                        result.status().json(),
+                        result.status(),
                         result.seconds(),
                         done == planned ? "" : "  (" + timeLeft() + ")",
                         result.result() == Result.PASSED && !result.hasOnlyKnownFindings() && !damaged
@@ -211,7 +212,7 @@ public final class CampaignOutput implements ResultListener {
                         "accept this known bug of Kafka"));
         summary.addNext(NextCommands.command("report open " + NextCommands.word(directory)), "the HTML report");
         unexpected.stream()
-                .filter(result -> result.status() == RunSummary.Status.INVALID)
+                .filter(result -> result.hasVerdict(Outcome.INVALID))
                 .flatMap(result -> result.directory().stream())
                 .findFirst()
                 .ifPresent(run -> summary.addNext(

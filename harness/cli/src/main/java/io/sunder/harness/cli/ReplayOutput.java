@@ -43,8 +43,7 @@ final class ReplayOutput {
         SimulationSummary.of(saved.directory(), saved.outcome() == Outcome.INVALID)
                 .ifPresent(simulation -> summary.addAll(Rank.IMPORTANT, "evidence", simulation.confirmation(), 2));
         for (RunSummary replay : reproduction.kept()) {
-            console.print(
-                    "kept      " + replay.runPath() + "  (" + replay.status().json() + ")");
+            console.print("kept      " + replay.runPath() + "  (" + replay.status() + ")");
             if (console.isVerbose()) {
                 replay.directory().ifPresent(run -> RunOutput.printDetails(console, HistoryCheck.check(run.history())));
             }
@@ -55,7 +54,7 @@ final class ReplayOutput {
                         .ifPresent(run -> NextCommands.addForRun(
                                 summary,
                                 run,
-                                replay.status() == RunSummary.Status.INVALID
+                                replay.hasVerdict(Outcome.INVALID)
                                         || replay.guarantees().hasAllowedDamage())));
         console.conclude(summary);
     }

@@ -1,11 +1,11 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.campaign.baseline.Baseline;
-import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.summary.FindingSummary;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.StandardOutput;
 import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
@@ -20,6 +20,8 @@ import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Prints the end of a single run: its details if they were requested, its verdict, and the next commands. */
 public final class RunOutput {
@@ -64,22 +66,28 @@ public final class RunOutput {
         return this;
     }
 
-    /** Adds which violations are known, or resemble a known bug. {@code known} has been applied to the result. */
-    RunOutput comparing(RunSummary result, Baseline known) {
-        List<String> parts = new ArrayList<>();
-        if (!result.tickets().isEmpty()) {
-            parts.add("matches " + String.join(", ", result.tickets())
-                    + (result.newFindings().isEmpty() ? "" : ", but other violations are new"));
+    /** Adds which violations are known, or resemble a known bug. {@code known} has been applied to the run. */
+    RunOutput comparing(RunItem run, String scenario, Baseline known) {
+        Set<String> tickets = new TreeSet<>();
+        List<Signature> unaccepted = new ArrayList<>();
+        for (RunItem.Finding finding : run.findings()) {
+            finding.group().ticket().ifPresent(tickets::add);
+            if (!finding.standing().isAccepted()) {
+                unaccepted.add(finding.group().signature());
+            }
         }
-        result.newFindings().stream()
-                .flatMap(group ->
-                        known.resemblance(group.signature(), result.key().scenario(), result.provenance()).stream())
+        List<String> parts = new ArrayList<>();
+        if (!tickets.isEmpty()) {
+            parts.add("matches " + String.join(", ", tickets)
+                    + (unaccepted.isEmpty() ? "" : ", but other violations are new"));
+        }
+        unaccepted.stream()
+                .flatMap(signature -> known.resemblance(signature, scenario, verdict.provenance()).stream())
                 .distinct()
                 .forEach(parts::add);
         if (!parts.isEmpty()) {
             summary.addInFull("baseline", String.join("; ", parts));
         }
-        FindingSummary.of(List.of(result), known).lines().forEach(console::detail);
         return this;
     }
 

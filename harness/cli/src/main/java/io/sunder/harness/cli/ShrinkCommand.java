@@ -223,11 +223,11 @@ final class ShrinkCommand implements Callable<Integer> {
         @Override
         public void completed(RunSummary result, Proportion rate, Duration remaining) {
             long seconds = Math.max(0, remaining.toSeconds());
-            console.detail(("run       " + result.status().json() + "  " + result.message()).stripTrailing());
+            console.detail(("run       " + result.status() + "  " + result.message()).stripTrailing());
             console.progress(String.format(
                     Locale.ROOT,
                     "last run %s in %.0f s, shown %d of %d; %s left",
-                    result.status().json(),
+                    result.status(),
                     result.seconds(),
                     rate.hits(),
                     rate.runs(),

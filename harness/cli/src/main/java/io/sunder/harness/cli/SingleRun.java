@@ -2,8 +2,8 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.PlannedRun;
-import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.summary.FindingSummary;
 import io.sunder.harness.cli.option.DebugOptions;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
@@ -13,6 +13,7 @@ import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
@@ -24,7 +25,6 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.runner.ScenarioRunner;
 import io.sunder.harness.runtime.ClusterRuntime;
-import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.harness.scenario.Scenario;
@@ -195,15 +195,18 @@ final class SingleRun {
 
     /** Prints the verdict, and returns its exit code. */
     private int printVerdict(ResolvedScenario resolved, RunResult result, Baseline known, Console console) {
-        RunSettings settings = resolved.settings;
-        RunKey key = PlannedRun.of(settings).key();
-        ExpectedVerdict expected = settings.scenario().expected();
-        RunSummary classified = RunSummary.of(key, expected, result).against(known);
-        Decision decision = Decision.of(options.withSkipped(List.of(
-                RunItem.of(result.verdict(), expected, classified.findings().groups()))));
+        Scenario tested = resolved.settings.scenario();
+        List<ViolationGroup> violations = known.classify(
+                result.violations(), tested.name(), result.verdict().provenance());
+        RunItem run = RunItem.of(result.verdict(), tested.expected(), violations);
+        Decision decision = Decision.of(options.withSkipped(List.of(run)));
         RunOutput output = new RunOutput(console, result, decision);
         ReproducedBug.of(scenario, resolved.text).ifPresent(bug -> output.reproducing(bug, result.directory()));
-        output.expecting(expected).comparing(classified, known).printVerdict();
+        if (console.isVerbose()) { // lists the findings by cause, as a campaign does
+            RunSummary listed = RunSummary.of(PlannedRun.of(resolved.settings).key(), tested.expected(), result);
+            FindingSummary.of(List.of(listed.against(known)), known).lines().forEach(console::detail);
+        }
+        output.expecting(tested.expected()).comparing(run, tested.name(), known).printVerdict();
         return ExitCode.of(decision);
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.Results;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.cli.option.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class MergeCommandTest {
         }
         new ResultFile(folder.resolve(name))
                 .add(Results.of(scenario, seed, status, Map.of())
-                        .withRunPath(status == Status.VALID ? "" : "/another/machine/" + RUN));
+                        .movedTo(status == Status.VALID ? "" : "/another/machine/" + RUN));
     }
 
     @ParameterizedTest

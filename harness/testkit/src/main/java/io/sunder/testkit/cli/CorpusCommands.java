@@ -108,7 +108,7 @@ final class CorpusCommands {
                             "%-44s %3.0f s  %s %s",
                             result.key().scenario(),
                             result.seconds(),
-                            result.status().json(),
+                            result.status(),
                             result.violations().isEmpty() ? result.message() : result.anomalies())
                     .strip();
         }

@@ -1,8 +1,8 @@
 package io.sunder.testkit.defect;
 
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.Symptom;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.stream.Collectors;
 
 /**
@@ -29,23 +29,25 @@ public record GradedRun(Grade grade, String text, double seconds) {
         Grade grade;
         if (affected) {
             grade = shown ? Grade.CORRECT : Grade.MISSED;
-        } else if (shown || result.status() == Status.INVALID) {
+        } else if (shown || result.hasVerdict(Outcome.INVALID)) {
             grade = Grade.FALSE_ALARM;
         } else {
-            grade = result.status() == Status.VALID ? Grade.CORRECT : Grade.UNPROVEN;
+            grade = result.hasVerdict(Outcome.VALID) ? Grade.CORRECT : Grade.UNPROVEN;
         }
         return new GradedRun(grade, describe(result), result.seconds());
     }
 
     private static String describe(RunSummary result) {
-        return switch (result.status()) {
+        if (!result.hasVerdict()) {
+            return "no verdict: " + result.message();
+        }
+        return switch (result.outcome().checked().verdict()) {
             case VALID -> "valid";
             case INVALID ->
                 result.violations().entrySet().stream()
                         .map(entry -> entry.getValue() + " " + entry.getKey())
                         .collect(Collectors.joining(", ", "invalid: ", ""));
             case UNKNOWN -> "unknown: " + result.message();
-            case HARNESS_ERROR -> "no verdict: " + result.message();
         };
     }
 }

@@ -3,9 +3,9 @@ package io.sunder.testkit.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.campaign.runs.JobIdentity;
-import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.shrink.ShrinkReport;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.cli.Main;
@@ -97,8 +97,8 @@ class PrintedCommandsTest {
         CampaignPlan plan = new CampaignPlan(List.of(), "1", Map.of("a", identity));
         List<String> commands = new ArrayList<>();
         for (Status status : Status.values()) {
-            RunSummary result = RunSummary.of(new RunKey("a", 1), status, Status.VALID, Map.of(), "");
-            commands.add(plan.command(result.withRunPath(path.toString())).orElseThrow());
+            RunSummary result = Results.of("a", 1, status, Map.of());
+            commands.add(plan.command(result.movedTo(path.toString())).orElseThrow());
         }
         for (NextCommand next : List.of(NextCommand.EXPLAIN, NextCommand.DETAILS)) {
             commands.add("sunder " + next.arguments(NextCommands.word(path)));

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.campaign.runs.RunExecutor;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.Scenario;
@@ -35,7 +35,7 @@ class DefectRunsTest {
             boolean lost = "KIP-101".equals(scenario.cluster().properties().get("sunder.defect"));
             RunDirectory run = RunDirectory.create(attempt.settings().store(), scenario.name(), Instant.EPOCH);
             return Results.of("s", 1, lost ? Status.INVALID : Status.VALID, lost ? Map.of("lost-write", 1L) : Map.of())
-                    .withRunPath(run.path().toString());
+                    .movedTo(run.path().toString());
         };
         List<PlantedDefect> defects = Stream.of("NO-SCENARIO", "KIP-101", "RP-3003")
                 .map(id -> new PlantedDefect(id, "", "lost-write", Optional.empty(), "", ""))

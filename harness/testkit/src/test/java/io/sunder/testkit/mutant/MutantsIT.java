@@ -48,7 +48,7 @@ class MutantsIT {
             if (!suspects.isEmpty()) {
                 RunSummary control = attribution.control(scenario);
                 System.out.println(mutant + ", seed " + scenario.seed() + ": " + result.anomalies() + "; control "
-                        + control.status().json() + " " + control.headline());
+                        + control.status() + " " + control.headline());
                 assertThat(control.hasVerdict()).as(control.reason()).isTrue();
                 assertThat(control.newFindings()).as(control.runPath()).isEmpty();
                 assertThat(control.violations())

@@ -1,6 +1,5 @@
 package io.sunder.harness.campaign.runs;
 
-import io.sunder.harness.campaign.runs.RunSummary.Liveness;
 import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.Signatures;
@@ -53,14 +52,14 @@ public record FindingCause(String name) {
             return Optional.empty();
         }
         String name = liveness.started() ? "no-recovery" : "never-ready";
-        return Optional.of(new FindingCause(name + with(liveness.error())));
+        return Optional.of(new FindingCause(name + with(liveness.stallError())));
     }
 
     /** Returns the cause of a group of a run. A stall without another cause is told apart by its error. */
     public static FindingCause of(ViolationGroup group, RunSummary run) {
         Signature origin = origin(group, run.findings().groups());
         boolean stall = !explainsItself(origin) && !origin.anomaly().isInvariant() && isStall(origin);
-        return new FindingCause(nameOf(origin) + (stall ? with(run.liveness().error()) : ""));
+        return new FindingCause(nameOf(origin) + (stall ? with(run.liveness().stallError()) : ""));
     }
 
     /**

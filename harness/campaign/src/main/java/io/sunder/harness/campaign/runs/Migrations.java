@@ -11,8 +11,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Changes what Sunder 1.0.0-rc2 has stored into today's form. Later releases wrote that form before it named a version,
- * so each migration leaves their documents as they are.
+ * Changes what earlier releases have stored into today's form. They named no version, so each migration recognizes the
+ * forms that it changes, and leaves the others as they are.
  */
 public final class Migrations {
     private Migrations() {}
@@ -59,6 +59,10 @@ public final class Migrations {
     static void result(ObjectNode result) {
         rename(result, "undecided", "gaps");
         rename(result, "comparison-seconds", "triage-seconds");
+        result.path("gaps")
+                .valueStream()
+                .filter(gap -> gap.asString("").startsWith("its outage "))
+                .forEach(gap -> result.set("outage-gap", gap));
         if (result.path("tested") instanceof ObjectNode tested && tested.has("claims")) {
             tested.remove("claims")
                     .forEachEntry((name, value) -> tested.withArrayProperty("require")

@@ -1,13 +1,12 @@
 package io.sunder.harness.campaign.runs;
 
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.histories.history.SunderException;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
@@ -22,8 +21,8 @@ import java.util.function.Predicate;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
- * Executes planned runs, several at a time. An exception in a run becomes the result of that run, with the status
- * {@link Status#HARNESS_ERROR}, and the other runs continue. Thread-safe.
+ * Executes planned runs, several at a time. An exception in a run becomes the outcome of that run, a
+ * {@link RunOutcome.HarnessError}, and the other runs continue. Thread-safe.
  */
 public final class ParallelRunner {
     private static final long TICK_MILLIS = 500;
@@ -172,7 +171,7 @@ public final class ParallelRunner {
             PlannedRun planned = next.get();
             inform(() -> listener.started(planned));
             // A partial run cannot show that the cluster is correct, but an anomaly in it is real.
-            Optional<RunSummary> result = run(planned, partial -> partial.status() == Status.INVALID);
+            Optional<RunSummary> result = run(planned, partial -> partial.hasVerdict(Outcome.INVALID));
             if (result.isPresent()) {
                 RunSummary concluded = conclusion.apply(planned, result.get());
                 inform(() -> listener.completed(planned, concluded));
@@ -212,14 +211,21 @@ public final class ParallelRunner {
                 printStackTrace(planned.key(), e);
             }
             RunDirectory directory = created.get();
-            result = RunSummary.of(planned.key(), Status.HARNESS_ERROR, planned.expected(), Map.of(), message)
-                    .withRunPath(directory == null ? "" : directory.path().toString());
+            result = new RunSummary(
+                    planned.key(),
+                    planned.settings().scenario().expected(),
+                    new RunOutcome.HarnessError(message),
+                    0,
+                    directory == null ? "" : directory.path().toString(),
+                    List.of());
         }
         if (isStopped() && !countsIfStopped.test(result)) {
             result.deleteRun();
             return Optional.empty();
         }
-        return Optional.of(result.withSeconds((nanoTime.getAsLong() - startNanos) / 1e9));
+        double seconds = (nanoTime.getAsLong() - startNanos) / 1e9;
+        return Optional.of(new RunSummary(
+                result.key(), result.expected(), result.outcome(), seconds, result.runPath(), result.triage()));
     }
 
     /** Uses standard error, because the run's directory may not exist yet, and a search may delete it. */

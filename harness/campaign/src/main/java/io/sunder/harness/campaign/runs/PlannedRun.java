@@ -1,6 +1,5 @@
 package io.sunder.harness.campaign.runs;
 
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 
@@ -20,10 +19,5 @@ public record PlannedRun(RunKey key, RunSettings settings) {
     /** Returns this run with another amount of work after its verdict, if it is simulated. */
     public PlannedRun withFollowUp(FollowUp followUp) {
         return new PlannedRun(key, settings.withSimulation(settings.simulation().withFollowUp(followUp)));
-    }
-
-    /** Returns the verdict that the scenario expects. */
-    public Status expected() {
-        return Status.of(settings.scenario().expect());
     }
 }

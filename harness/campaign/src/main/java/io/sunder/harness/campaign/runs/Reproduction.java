@@ -118,7 +118,7 @@ public final class Reproduction {
                         "%4d/%-4d %-13s %7.1f s  %-12s %s",
                         replays.size(),
                         times,
-                        replay.status().json(),
+                        replay.status(),
                         replay.seconds(),
                         symptom.counts(replay) ? shown : "not counted",
                         replay.guarantees().records().lost() > 0
@@ -189,7 +189,7 @@ public final class Reproduction {
         ArrayNode rows = root.putArray("replays");
         for (RunSummary replay : replays) {
             ObjectNode node = rows.addObject()
-                    .put("verdict", replay.status().json())
+                    .put("verdict", replay.status())
                     .put("reproduced", symptom.isShownBy(replay))
                     .put("counted", counts.test(replay));
             comparison(replay).ifPresent(comparison -> {

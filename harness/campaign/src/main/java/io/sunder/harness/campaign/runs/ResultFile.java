@@ -1,14 +1,11 @@
 package io.sunder.harness.campaign.runs;
 
 import io.sunder.harness.campaign.baseline.Baseline;
-import io.sunder.harness.campaign.runs.RunSummary.Liveness;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.files.StateFile;
 import io.sunder.harness.io.files.StoredFormat;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.history.MalformedEventException;
-import io.sunder.histories.history.ProvenanceJson;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,20 +19,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.commons.lang3.ArrayUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamReadException;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The journal {@code results.jsonl}: one JSON object per line, appended as each run ends and whenever its result
- * changes, so that interrupted work can be resumed. The last line of a run applies. An incomplete last line is ignored,
- * and its run is repeated. Thread-safe. All methods throw
- * {@link RunException} if the file cannot be read or written, or if a complete line is not a result.
+ * The journal {@code results.jsonl}: one {@link ResultLine} when a run ends, and another whenever triage adds a record
+ * to it, so that interrupted work can be resumed. The last line of a run applies. An incomplete last line is ignored,
+ * and its run is repeated. Thread-safe. All methods throw {@link RunException} if the file cannot be read or written,
+ * or if a complete line is not a result.
  */
 public final class ResultFile {
     private static final JsonMapper JSON = new JsonMapper();
@@ -80,17 +74,23 @@ public final class ResultFile {
         });
     }
 
+    /** Appends a result under another key, and returns it with that key. */
+    public RunSummary add(RunKey key, RunSummary result) {
+        return add(new RunSummary(
+                key, result.expected(), result.outcome(), result.seconds(), result.runPath(), result.triage()));
+    }
+
     /** Replaces all results, as a merge does. */
     public synchronized void write(List<RunSummary> results) {
         parsedAt = Optional.empty();
         RunDirectory.write(file, results.stream().map(ResultFile::line).collect(Collectors.joining()));
     }
 
-    /** Changes the latest result of a run, and returns it. */
-    public synchronized RunSummary update(RunKey key, UnaryOperator<RunSummary> change) {
+    /** Adds records of triage to the latest result of a run, and returns it. Writes nothing if they change nothing. */
+    public synchronized RunSummary append(RunKey key, TriageRecord... records) {
         RunSummary saved = Objects.requireNonNull(latestByKey().get(key), key::toString);
-        RunSummary changed = change.apply(saved);
-        return changed.equals(saved) ? saved : add(changed);
+        RunSummary triaged = saved.with(records);
+        return triaged.findings().equals(saved.findings()) ? saved : add(triaged);
     }
 
     /** Applies a baseline to all results, and appends those whose tickets change. */
@@ -172,7 +172,7 @@ public final class ResultFile {
 
     private RunSummary parse(String line, int number) {
         try {
-            return fromJson(FORMAT.current(file, JSON.readTree(line)));
+            return ResultLine.fromJson(FORMAT.current(file, JSON.readTree(line)));
         } catch (StreamReadException e) {
             // Jackson's message may refer to a position in an unnamed source.
             throw corrupt(number, "not JSON", e);
@@ -183,41 +183,6 @@ public final class ResultFile {
         }
     }
 
-    /** Returns the result in one line of the file. Throws an unchecked exception if it is malformed. */
-    public static RunSummary fromJson(JsonNode node) {
-        Map<String, Long> violations = new LinkedHashMap<>();
-        node.path("violations").forEachEntry((anomaly, count) -> violations.put(anomaly, count.asLong()));
-        Status status = Status.of(node.path("status").asString(""));
-        if (status == Status.VALID && !violations.isEmpty()) {
-            throw new IllegalArgumentException("it is valid, but has violations");
-        }
-        return new RunSummary(
-                new RunKey(
-                        node.required("scenario").asString(),
-                        node.required("seed").asLong()),
-                status,
-                Status.of(node.required("expected").asString()),
-                violations,
-                new Liveness(
-                        node.path("unavailable-ms").asLong(0),
-                        node.path("recovered").asBoolean(true),
-                        node.path("exercised").asBoolean(true),
-                        node.path("started").asBoolean(true),
-                        node.optional("stall-error").map(JsonNode::asString)),
-                node.path("message").asString(""),
-                node.path("seconds").asDouble(0),
-                node.path("folder").asString(""),
-                node.path("details").valueStream().map(JsonNode::asString).toList(),
-                ProvenanceJson.read(node),
-                RunFindings.read(node),
-                node.optional("origin")
-                        .map(origin -> new Origin(
-                                origin.required("work").asString(),
-                                origin.required("work-seed").asLong(),
-                                origin.required("number").asLong(),
-                                origin.required("seed").asLong())));
-    }
-
     private RunException corrupt(int line, String reason, RuntimeException cause) {
         return new RunException(
                 file + ", line " + line + ", is not the result of a run (" + reason
@@ -226,36 +191,6 @@ public final class ResultFile {
     }
 
     private static String line(RunSummary result) {
-        return FORMAT.document(toJson(result)) + "\n";
-    }
-
-    /** Returns the object that {@link #fromJson} reads. */
-    public static ObjectNode toJson(RunSummary result) {
-        ObjectNode node = JSON.createObjectNode()
-                .put("scenario", result.key().scenario())
-                .put("seed", result.key().seed())
-                .put("status", result.status().json())
-                .put("expected", result.expected().json());
-        result.violations().forEach(node.putObject("violations")::put);
-        if (!result.liveness().equals(Liveness.OK)) {
-            node.put("unavailable-ms", result.liveness().unavailableMs())
-                    .put("recovered", result.liveness().recovered())
-                    .put("exercised", result.liveness().tested())
-                    .put("started", result.liveness().started());
-            result.liveness().error().ifPresent(error -> node.put("stall-error", error));
-        }
-        result.findings().write(node);
-        result.details().forEach(detail -> node.withArrayProperty("details").add(detail));
-        node.put("message", result.message())
-                .put("seconds", Math.round(result.seconds() * 10) / 10.0)
-                .put("folder", result.runPath());
-        result.origin()
-                .ifPresent(origin -> node.putObject("origin")
-                        .put("work", origin.work())
-                        .put("work-seed", origin.workSeed())
-                        .put("number", origin.number())
-                        .put("seed", origin.seed()));
-        result.provenance().ifPresent(tested -> ProvenanceJson.put(node, tested));
-        return node;
+        return FORMAT.document(ResultLine.toJson(result)) + "\n";
     }
 }

@@ -67,7 +67,7 @@ public final class RunStore {
     public RunSummary copy(RunSummary result, RunStore destination) throws IOException {
         Optional<Path> found = existing(result);
         if (found.isEmpty()) {
-            return result.withRunPath("");
+            return result.movedTo("");
         }
         Path name = root.relativize(found.get());
         // Two machines may start a run in the same millisecond.
@@ -78,7 +78,7 @@ public final class RunStore {
         copyFiles(found.get(), copy);
         // A relative path stays relative, so that the summaries are valid on another machine too.
         Path inStore = destination.root.relativize(copy);
-        return result.withRunPath(
+        return result.movedTo(
                 destination.parent.resolve("runs").resolve(inStore).toString());
     }
 
@@ -119,7 +119,7 @@ public final class RunStore {
                 }
             }
         }));
-        return result.withRunPath(run.map(Path::toString).orElse(""));
+        return result.movedTo(run.map(Path::toString).orElse(""));
     }
 
     /** Follows no link. */

@@ -1,6 +1,5 @@
 package io.sunder.harness.campaign.runs;
 
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.histories.history.Guarantee;
@@ -74,7 +73,7 @@ public final class Symptom {
 
     /** Returns the symptom of a verdict, whatever its reason. */
     public static Symptom verdict(Outcome outcome) {
-        return new Symptom("the verdict " + outcome.json(), result -> result.status() == Status.of(outcome.json()));
+        return new Symptom("the verdict " + outcome.json(), result -> result.hasVerdict(outcome));
     }
 
     /**
@@ -107,7 +106,7 @@ public final class Symptom {
 
     /** Returns whether a result counts in a rate. A run whose faults had no record to act on is not a miss. */
     public boolean counts(RunSummary result) {
-        return isShownBy(result) || (result.hasVerdict() && result.liveness().tested());
+        return isShownBy(result) || (result.hasVerdict() && result.liveness().exercised());
     }
 
     /**
@@ -117,7 +116,7 @@ public final class Symptom {
     boolean isDecidedBy(RunSummary result) {
         return isShownBy(result)
                 || (counts(result)
-                        && result.status() != Status.UNKNOWN
+                        && !result.hasVerdict(Outcome.UNKNOWN)
                         && !of(AnomalyKind.NODE_EXIT).isShownBy(result));
     }
 

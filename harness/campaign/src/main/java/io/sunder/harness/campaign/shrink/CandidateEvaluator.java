@@ -110,7 +110,7 @@ final class CandidateEvaluator {
         while (!sufficient.test(symptom.rate(taken))) {
             int index = startIndex + taken.size();
             if (index == all.size()) {
-                all.add(file.add(runForVerdict(scenario).withKey(key)));
+                all.add(file.add(key, runForVerdict(scenario)));
             }
             RunSummary result = all.get(index);
             taken.add(result);
@@ -139,11 +139,12 @@ final class CandidateEvaluator {
                 .filter(scenario -> resultsOf(key(scenario)).stream().noneMatch(RunSummary::hasVerdict))
                 .toList();
         List<Callable<RunSummary>> tasks = new ArrayList<>();
-        missing.forEach(scenario -> tasks.add(() -> runWithinBudget(scenario).withKey(key(scenario))));
+        missing.forEach(scenario -> tasks.add(() -> runWithinBudget(scenario)));
         ExecutorService pool = Executors.newCachedThreadPool();
         try {
-            for (Future<RunSummary> future : pool.invokeAll(tasks)) {
-                RunSummary result = file.add(future.get());
+            List<Future<RunSummary>> futures = pool.invokeAll(tasks);
+            for (int i = 0; i < futures.size(); i++) {
+                RunSummary result = file.add(key(missing.get(i)), futures.get(i).get());
                 resultsOf(result.key()).add(result);
                 newRuns++;
                 lastDuration = Duration.ofMillis(Math.round(result.seconds() * 1_000));

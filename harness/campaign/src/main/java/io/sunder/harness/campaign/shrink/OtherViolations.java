@@ -102,7 +102,7 @@ public final class OtherViolations {
             String copy = result.directory()
                     .map(run -> RunException.wrapIo(run.path() + " cannot be copied", () -> copy(run.path(), result)))
                     .orElse("");
-            kept.accept(result.withRunPath(copy).against(baseline));
+            kept.accept(result.movedTo(copy).against(baseline));
         }
     }
 

@@ -60,8 +60,7 @@ final class CauseSummary {
                 sightings,
                 Comparator.comparing(Sighting::group)
                         .thenComparing(each -> each.run.directory().isEmpty())
-                        .thenComparingDouble(
-                                each -> -each.run.findings().triaged().seconds()));
+                        .thenComparingDouble(each -> -each.run.findings().triageSeconds()));
     }
 
     /** Returns the causes of some results. Those with the most lost records come first, and then the most frequent. */

@@ -105,7 +105,7 @@ public record FindingSummary(List<FindingSection> sections) {
 
     private static Stream<String> triageCost(List<RunSummary> results) {
         double triage = results.stream()
-                .mapToDouble(result -> result.findings().triaged().seconds())
+                .mapToDouble(result -> result.findings().triageSeconds())
                 .sum();
         double own = results.stream().mapToDouble(RunSummary::seconds).sum();
         return Stream.of(String.format(

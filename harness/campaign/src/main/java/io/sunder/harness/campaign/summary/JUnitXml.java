@@ -110,7 +110,7 @@ public final class JUnitXml {
                                     .map(group -> group.signature().anomaly().json()),
                             worst.violations().keySet().stream())
                     .findFirst()
-                    .orElse(worst.status().json());
+                    .orElse(worst.status());
             xml.writeStartElement(test.element());
             xml.writeAttribute("type", sanitize(type));
             xml.writeAttribute("message", sanitize(worst.reason()));

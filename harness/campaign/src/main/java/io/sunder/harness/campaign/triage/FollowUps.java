@@ -7,12 +7,14 @@ import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunExecutor;
-import io.sunder.harness.campaign.runs.RunFindings.Stage;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.runs.TriageRecord.FollowedUp;
+import io.sunder.harness.campaign.runs.TriageRecord.Remark;
+import io.sunder.harness.campaign.runs.TriageRecord.Stage;
 import io.sunder.harness.campaign.shrink.OtherViolations;
 import io.sunder.harness.campaign.shrink.ShrinkDirectory;
 import io.sunder.harness.campaign.shrink.ShrinkListener;
@@ -109,7 +111,7 @@ final class FollowUps {
     }
 
     private static Stage stage(RunSummary result) {
-        return result.findings().triaged().stage();
+        return result.findings().stage();
     }
 
     private static Duration minTime(RunSummary result) {
@@ -155,10 +157,9 @@ final class FollowUps {
                                     .filter(saved -> saved.key().isInTriage())
                                     .count()
                             + 1;
-                    RunSummary keyed = found.withKey(finding.key().inTriage(number));
                     String remark = "found while shrinking or confirming " + finding.key();
                     RunSummary added =
-                            journal.add(keyed.withKey(job.keyOfAdded(keyed)).withRemark(remark));
+                            journal.add(job.keyOfAdded(finding.key().inTriage(number)), found.with(new Remark(remark)));
                     listener.followedUp(added, remark + ": " + added.anomalies());
                 });
         others.ignore(finding, finding.findings().groups());
@@ -170,11 +171,7 @@ final class FollowUps {
     }
 
     private void record(RunKey key, Stage reached, String remark, Duration taken) {
-        RunSummary updated = journal.update(
-                key,
-                saved -> saved.withRemark(remark)
-                        .withFindings(saved.findings()
-                                .withTriaged(saved.findings().triaged().reached(reached, taken.toMillis() / 1e3))));
+        RunSummary updated = journal.append(key, new FollowedUp(reached, taken.toMillis() / 1e3), new Remark(remark));
         listener.followedUp(updated, remark);
     }
 

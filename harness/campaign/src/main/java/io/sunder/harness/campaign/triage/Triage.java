@@ -6,6 +6,7 @@ import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.runs.TriageRecord;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -79,7 +80,7 @@ public final class Triage {
 
     /** Returns a new result as it enters the journal: with its origin, its tickets and its first answers. */
     public RunSummary classify(RunSummary result, Origin origin) {
-        RunSummary known = result.withOrigin(origin).against(job.baseline());
+        RunSummary known = result.with(new TriageRecord.Enqueued(origin)).against(job.baseline());
         return comparison.map(session -> session.prepare(known)).orElse(known);
     }
 

@@ -3,7 +3,6 @@ package io.sunder.harness.campaign.triage;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.Origin;
 import io.sunder.harness.campaign.runs.RunKey;
-import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.run.plan.RunSettings;
 import java.util.Optional;
 
@@ -24,8 +23,10 @@ public interface TriagedJob {
     /**
      * Returns a key that no saved result and none of the job's own runs has, for a result that the comparison has
      * produced or an earlier job has left pending.
+     *
+     * @param own the key that the result has so far
      */
-    RunKey keyOfAdded(RunSummary result);
+    RunKey keyOfAdded(RunKey own);
 
     /** Returns the known findings. */
     Baseline baseline();

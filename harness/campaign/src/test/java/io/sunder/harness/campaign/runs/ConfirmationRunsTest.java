@@ -2,7 +2,7 @@ package io.sunder.harness.campaign.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
@@ -20,10 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ConfirmationRunsTest {
     private static final String NODES = Runtimes.byDefault().nodes();
     private static final Symptom LOSS = Symptom.of(AnomalyKind.LOST_WRITE);
-    private static final RunSummary HIT = Results.invalid("hunt", 1).withRunPath("");
+    private static final RunSummary HIT = Results.invalid("hunt", 1).movedTo("");
     private static final RunSummary MISS = Results.valid("hunt", 1);
     private static final RunSummary ERROR =
-            Results.inconclusive("hunt", 1, Status.HARNESS_ERROR).withRunPath("");
+            Results.inconclusive("hunt", 1, Status.HARNESS_ERROR).movedTo("");
 
     @TempDir
     private Path folder;

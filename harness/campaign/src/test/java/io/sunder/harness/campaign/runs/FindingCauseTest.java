@@ -7,6 +7,7 @@ import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,11 +95,10 @@ class FindingCauseTest {
 
     @Test
     void theErrorOfAStallBelongsOnlyToAViolationOfAvailability() {
-        RunFindings findings = RunFindings.NONE.withGroups(
-                List.of(violation(AnomalyKind.DUPLICATE, "orders-0"), violation(AnomalyKind.NO_PROGRESS, "orders-1")));
-        RunSummary run = Results.stalled("s", 1, true, "OddException")
-                .withStatus(RunSummary.Status.INVALID)
-                .withFindings(findings);
+        List<ViolationGroup> groups =
+                List.of(violation(AnomalyKind.DUPLICATE, "orders-0"), violation(AnomalyKind.NO_PROGRESS, "orders-1"));
+        Liveness stalled = new Liveness(0, false, true, true, Optional.of("OddException"));
+        RunSummary run = RunSummary.of(new RunKey("s", 1), Results.outcome(Outcome.INVALID, "", stalled, groups), "");
 
         assertThat(FindingCause.allOf(run))
                 .map(FindingCause::name)

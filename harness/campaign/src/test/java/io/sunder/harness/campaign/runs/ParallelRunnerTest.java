@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
@@ -66,7 +66,7 @@ class ParallelRunnerTest {
             nanos.addAndGet(Duration.ofSeconds(10).toNanos());
             created.accept(RunDirectory.create(directory, "seed-" + seed, Instant.EPOCH));
             return Results.of("s", seed, statusBySeed.apply(seed), Map.of())
-                    .withRunPath(directory
+                    .movedTo(directory
                             .resolve("seed-" + seed + "/19700101T000000.000Z")
                             .toString());
         };
@@ -104,7 +104,7 @@ class ParallelRunnerTest {
     void anExceptionEndsOnlyItsOwnRun() throws IOException {
         Path unreadable = Files.writeString(directory.resolve("history.jsonl"), "not a history\n{}\n");
         ParallelRunner runner = runner(seed -> switch ((int) seed) {
-            case 1 -> Status.of(HistoryCheck.check(unreadable).outcome().json());
+            case 1 -> Status.valueOf(HistoryCheck.check(unreadable).outcome().name());
             case 2 -> throw new RunException("no free port");
             case 3 -> throw new IllegalStateException("a bug", new IOException("its cause"));
             default -> Status.VALID;
@@ -116,7 +116,7 @@ class ParallelRunnerTest {
                 .containsSubsequence("error in s seed 3", "a bug", "\tat ", "ParallelRunnerTest.java:", "its cause")
                 .doesNotContain("no free port");
         assertEquals(
-                List.of(Status.HARNESS_ERROR, Status.HARNESS_ERROR, Status.HARNESS_ERROR, Status.VALID),
+                List.of("harness-error", "harness-error", "harness-error", "valid"),
                 results.stream().map(RunSummary::status).toList());
         assertTrue(results.get(0).message().startsWith(unreadable.toString()), results.get(0)::message);
         assertEquals("no free port", results.get(1).message());
@@ -137,7 +137,7 @@ class ParallelRunnerTest {
 
         assertEquals(List.of(2L, 4L), executed);
         assertEquals(
-                List.of(Status.UNKNOWN, Status.VALID, Status.UNKNOWN, Status.VALID),
+                List.of("unknown", "valid", "unknown", "valid"),
                 new ResultFile(directory)
                         .latest().stream().map(RunSummary::status).toList());
     }

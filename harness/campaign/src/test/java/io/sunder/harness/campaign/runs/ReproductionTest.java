@@ -3,8 +3,7 @@ package io.sunder.harness.campaign.runs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.campaign.runs.RunSummary.Liveness;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runner.OngoingRuns;
@@ -38,27 +37,15 @@ class ReproductionTest {
         AtomicLong nanos = new AtomicLong();
         for (RunSummary result : results) {
             RunDirectory run = RunDirectory.create(store, "s", Instant.EPOCH);
-            RunExecutor executor = (_, created) -> result.withRunPath(run.path().toString());
+            RunExecutor executor = (_, created) -> result.movedTo(run.path().toString());
             reproduction.replay(
                     new ParallelRunner(new OngoingRuns(), executor, () -> nanos.addAndGet(12_340_000_000L)), attempt);
         }
         return reproduction;
     }
 
-    private static RunSummary miss(Status status, Liveness liveness, String message) {
-        return new RunSummary(
-                VALID.key(),
-                status,
-                Status.VALID,
-                Map.of(),
-                liveness,
-                message,
-                0,
-                "",
-                List.of(),
-                Optional.empty(),
-                RunFindings.NONE,
-                Optional.empty());
+    private static RunSummary miss(Liveness liveness, String message) {
+        return RunSummary.of(VALID.key(), Results.outcome(Outcome.UNKNOWN, message, liveness, List.of()), "");
     }
 
     private Reproduction mixed(boolean keepAll) throws InterruptedException {
@@ -79,7 +66,7 @@ class ReproductionTest {
 
     @Test
     void aReplayThatTestedNothingIsNotAMiss() throws InterruptedException {
-        RunSummary vacuous = miss(Status.UNKNOWN, new Liveness(0, true, false, true, Optional.empty()), "");
+        RunSummary vacuous = miss(new Liveness(0, true, false, true, Optional.empty()), "");
         Reproduction reproduction = replay(
                 new Reproduction(Outcome.INVALID, List.of(Symptom.of(AnomalyKind.LOST_WRITE)), false), LOST, vacuous);
         String summary = reproduction.summary().get(0);
@@ -92,7 +79,7 @@ class ReproductionTest {
     void aTargetThatCannotRunTheScenarioHasNoRate() throws InterruptedException {
         Reproduction reproduction = replay(
                 new Reproduction(Outcome.INVALID, List.of(Symptom.of(AnomalyKind.LOST_WRITE)), false),
-                miss(Status.UNKNOWN, Liveness.OK, "cannot be run:\n    no share groups"),
+                miss(Liveness.OK, "cannot be run:\n    no share groups"),
                 Results.of("s", 1, Status.INVALID, Map.of("node-exit", 2L)),
                 ERROR);
 

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.campaign.runs.RunSummary.Liveness;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.runs.Results.Status;
+import io.sunder.harness.decision.ReferenceAnswer;
+import io.sunder.harness.decision.Result;
+import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.RunException;
+import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class ResultFileTest {
     @TempDir
@@ -32,34 +37,86 @@ class ResultFileTest {
         file = new ResultFile(directory.resolve("nightly"));
     }
 
-    @Test
-    void readsTheResultsThatWereAdded() {
-        file.add(Results.valid("a", 1));
-        file.add(Results.invalid("a", 2));
-        assertEquals(2, file.read().size());
-        assertEquals(
-                Results.valid("a", 1),
-                new ResultFile(directory.resolve("nightly")).read().get(0));
-        assertEquals(Results.invalid("a", 2).message(), file.read().get(1).message());
+    private static List<Map.Entry<RunKey, RunOutcome>> outcomes(List<RunSummary> results) {
+        return results.stream().map(run -> Map.entry(run.key(), run.outcome())).toList();
+    }
+
+    private List<RunSummary> reopened() {
+        return new ResultFile(directory.resolve("nightly")).read();
     }
 
     @Test
-    void savesLivenessTriageAndOrigin() {
-        RunSummary stalled = new RunSummary(
-                new RunKey("a", 1),
-                Status.UNKNOWN,
-                Status.VALID,
-                Map.of(),
-                new Liveness(9_000, false, false, false, Optional.of("OddException")),
-                "",
-                1,
-                "",
-                List.of(),
-                Optional.empty(),
-                RunFindings.NONE.withTriaged(RunFindings.Triaged.NONE.reached(RunFindings.Stage.SHRUNK, 2.5)),
-                Optional.of(new Origin("work", -3, 4, 5)));
-        file.add(stalled);
-        assertEquals(List.of(stalled), new ResultFile(directory.resolve("nightly")).read());
+    void readsTheResultsThatWereAdded() {
+        List<RunSummary> results = List.of(
+                Results.valid("a", 1),
+                Results.invalid("a", 2),
+                Results.stalled("a", 3, false, "OddException"),
+                Results.allowedLoss("a", 4),
+                Results.inconclusive("a", 5, Status.HARNESS_ERROR));
+        results.forEach(file::add);
+
+        assertEquals(outcomes(results), outcomes(reopened()));
+        assertEquals(60, reopened().getFirst().seconds());
+        assertEquals("store/a", reopened().get(1).runPath());
+    }
+
+    @Test
+    void triageChangesTheFindingsOfTheLastLineButNotItsOutcome() throws IOException {
+        ViolationGroup loss = Results.violation(AnomalyKind.LOST_WRITE, "orders-0");
+        RunSummary found = file.add(Results.found("a", 1, loss));
+        file.append(
+                found.key(),
+                new TriageRecord.Enqueued(new Origin("work", -3, 4, 5)),
+                new TriageRecord.Simulated(900),
+                new TriageRecord.Compared(Map.of(loss, answer(ReferenceAnswer.PENDING)), 1),
+                new TriageRecord.OutageCompared(Optional.of("unfinished")),
+                new TriageRecord.Remark("first"));
+        RunSummary triaged = file.append(
+                found.key(),
+                new TriageRecord.Classified(List.of(loss.withTicket(Optional.of("BUG-1")))),
+                new TriageRecord.Compared(Map.of(loss, answer(ReferenceAnswer.PRE_EXISTING)), 2),
+                new TriageRecord.FollowedUp(TriageRecord.Stage.SHRUNK, 2.5),
+                new TriageRecord.Remark("second"));
+
+        assertEquals(outcomes(List.of(found, found, found)), outcomes(reopened()));
+        assertEquals(triaged.findings(), reopened().getLast().findings());
+        JsonNode line = JsonMapper.shared()
+                .readTree(Files.readAllLines(directory.resolve("nightly/results.jsonl"))
+                        .getLast());
+        assertEquals("invalid", line.get("status").asString());
+        assertEquals("BUG-1", line.at("/findings/0/ticket").asString());
+        assertEquals("pre-existing", line.at("/findings/0/comparison").asString());
+        assertEquals("[\"unfinished\"]", line.get("gaps").toString());
+        assertEquals("[\"second\",\"first\"]", line.get("details").toString());
+        assertEquals("shrunk", line.get("triage").asString());
+        assertEquals(5.5, line.get("triage-seconds").asDouble());
+        assertEquals(-3, line.at("/origin/work-seed").asLong());
+    }
+
+    private static FindingAttribution answer(ReferenceAnswer kind) {
+        return new FindingAttribution(kind, "lost-write", "1 of 1");
+    }
+
+    @Test
+    void aRecordThatChangesNothingAddsNoLine() {
+        RunKey key = file.add(Results.valid("a", 1)).key();
+
+        file.append(key, new TriageRecord.Compared(Map.of(), 0), new TriageRecord.OutageCompared(Optional.empty()));
+
+        assertEquals(1, reopened().size());
+    }
+
+    @Test
+    void anOutageThatAnEarlierReleaseLeftUnfinishedCanStillBeDismissed() throws IOException {
+        Files.createDirectories(directory.resolve("nightly"));
+        Files.writeString(directory.resolve("nightly/results.jsonl"), """
+                {"scenario":"a","seed":1,"status":"valid","expected":"valid","seconds":5,"gaps":["its outage may be"]}
+                """);
+        assertEquals(Result.UNKNOWN, file.latest().getFirst().result());
+
+        file.append(new RunKey("a", 1), new TriageRecord.OutageCompared(Optional.empty()));
+
+        assertEquals(Result.PASSED, reopened().getLast().result());
     }
 
     @Test
@@ -69,7 +126,7 @@ class ResultFileTest {
         Files.writeString(path, "{\"scenario\":\"a\",\"se", StandardOpenOption.APPEND);
         assertEquals(1, file.read().size());
         file.add(Results.valid("a", 2));
-        assertEquals(List.of(Results.valid("a", 1), Results.valid("a", 2)), file.read());
+        assertEquals(outcomes(List.of(Results.valid("a", 1), Results.valid("a", 2))), outcomes(file.read()));
     }
 
     @Test
@@ -79,7 +136,7 @@ class ResultFileTest {
         Files.write(path, new byte[] {'{', '"', (byte) 0xC3}, StandardOpenOption.APPEND);
         assertEquals(1, file.read().size());
         file.add(Results.valid("a", 2));
-        assertEquals(List.of(Results.valid("a", 1), Results.valid("a", 2)), file.read());
+        assertEquals(outcomes(List.of(Results.valid("a", 1), Results.valid("a", 2))), outcomes(file.read()));
     }
 
     @ParameterizedTest
@@ -99,7 +156,7 @@ class ResultFileTest {
         file.add(Results.valid("b", 1));
         file.add(Results.valid("a", 1));
         List<RunKey> keys = List.of(new RunKey("a", 1), new RunKey("a", 2));
-        assertEquals(List.of(Results.valid("a", 1)), file.latest(keys));
+        assertEquals(outcomes(List.of(Results.valid("a", 1))), outcomes(file.latest(keys)));
         file.clear();
         assertEquals(List.of(), file.read());
     }

@@ -23,7 +23,7 @@ class RunStoreTest {
     }
 
     private static RunSummary result(String folder) {
-        return Results.invalid("a", 1).withRunPath(folder);
+        return Results.invalid("a", 1).movedTo(folder);
     }
 
     @Test

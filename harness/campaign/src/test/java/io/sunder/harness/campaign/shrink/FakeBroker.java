@@ -1,8 +1,8 @@
 package io.sunder.harness.campaign.shrink;
 
 import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.scenario.Scenario;
 import java.time.Duration;
 import java.util.Map;
@@ -58,8 +58,7 @@ final class FakeBroker implements Rerun {
         double seconds = candidate.limits().time().toMillis() / 1_000.0 + 3;
         nanos.addAndGet(Duration.ofMillis(Math.round(seconds * 1_000)).toNanos());
         if (runs > failAfterRun) {
-            return Optional.of(
-                    Results.inconclusive("s", 1, Status.HARNESS_ERROR).withSeconds(1));
+            return Optional.of(Results.timed(Results.inconclusive("s", 1, Status.HARNESS_ERROR), 1));
         }
         Map<String, Long> violations = new TreeMap<>();
         rates.apply(candidate).forEach((kind, rate) -> {
@@ -68,6 +67,6 @@ final class FakeBroker implements Rerun {
             }
         });
         Status status = violations.isEmpty() ? Status.VALID : Status.INVALID;
-        return Optional.of(Results.of("s", 1, status, violations).withSeconds(seconds));
+        return Optional.of(Results.timed(Results.of("s", 1, status, violations), seconds));
     }
 }

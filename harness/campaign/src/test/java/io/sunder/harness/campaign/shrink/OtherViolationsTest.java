@@ -63,7 +63,7 @@ class OtherViolationsTest {
         RunExecutor executor = (planned, created) -> {
             RunDirectory run = RunDirectory.create(planned.settings().store(), "s", Instant.now());
             RunDirectory.write(run.verdict(), "evidence");
-            return Results.found("s", 1, shown).withRunPath(run.path().toString());
+            return Results.found("s", 1, shown).movedTo(run.path().toString());
         };
         RunSettings settings =
                 new RunSettings(candidate, "", folder.resolve("runs"), new LinkEngine.Auto(), Duration.ofMinutes(1));
@@ -107,7 +107,7 @@ class OtherViolationsTest {
     void aKeptRunFailsACampaignWhosePlannedRunPasses() {
         ResultFile journal = new ResultFile(folder);
         RunSummary planned = journal.add(Results.valid("s", 1));
-        journal.add(Results.found("s", 1, LOSS).withKey(planned.key().inTriage(1)));
+        journal.add(planned.key().inTriage(1), Results.found("s", 1, LOSS));
 
         CampaignReport report =
                 CampaignReport.of(new CampaignPlan(List.of(planned.key()), "1", Map.of()), journal, journal.runs());

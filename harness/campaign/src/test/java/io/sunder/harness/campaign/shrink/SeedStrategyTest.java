@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.campaign.runs.Results;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.shrink.ShrinkResult.Decision;

@@ -89,8 +89,7 @@ class ShrinkDirectoryTest {
     private ShrinkResult shrinkWithRunsIn(Path store) throws InterruptedException {
         Scenario scenario = ScenarioFile.parse("s", "name: s\nfaults: [{at: 1s, kill: 1}]");
         Rerun alwaysLoses = candidate -> Optional.of(Results.invalid("s", 1)
-                .withRunPath(
-                        RunDirectory.create(store, "s", Instant.now()).path().toString()));
+                .movedTo(RunDirectory.create(store, "s", Instant.now()).path().toString()));
         TimeBudget budget = new TimeBudget(TimeBudget.UNLIMITED);
         return new Shrinker(alwaysLoses, Symptom.of(AnomalyKind.LOST_WRITE), 3, path, budget, new ShrinkListener() {})
                 .shrink(scenario, scenario, List.of());

@@ -3,9 +3,7 @@ package io.sunder.harness.campaign.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.campaign.runs.Results;
-import io.sunder.harness.campaign.runs.RunFindings;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.diagnosis.Signature;
@@ -50,9 +48,7 @@ class ShrinkSetupTest {
 
     private static RunSummary lostWrite(String cause) {
         Signature signature = new Signature(AnomalyKind.LOST_WRITE, Set.of(), Optional.of(cause));
-        return Results.of("setup", 1, Status.INVALID, Map.of("lost-write", 1L))
-                .withFindings(
-                        RunFindings.NONE.withGroups(List.of(new ViolationGroup(signature, Map.of("orders-0", 1L)))));
+        return Results.found("setup", 1, new ViolationGroup(signature, Map.of("orders-0", 1L)));
     }
 
     private ShrinkResult shrink(String yaml, Function<Scenario, RunSummary> cluster) throws InterruptedException {

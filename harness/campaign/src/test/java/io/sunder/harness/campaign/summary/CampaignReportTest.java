@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;

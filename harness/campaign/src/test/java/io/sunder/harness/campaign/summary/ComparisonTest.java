@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.Comparison.ComparisonRow;
 import io.sunder.harness.decision.Result;
 import java.util.ArrayList;

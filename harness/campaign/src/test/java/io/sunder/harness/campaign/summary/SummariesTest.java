@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.runtime.ImageSettings;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ import org.xml.sax.InputSource;
 class SummariesTest {
     private static final List<RunSummary> RESULTS = List.of(
             Results.valid("quickstart", 1),
-            Results.invalid("quickstart", 2).withRunPath("my runs/x"),
+            Results.invalid("quickstart", 2).movedTo("my runs/x"),
             Results.control(1, Status.INVALID),
             Results.inconclusive("quickstart", 3, Status.HARNESS_ERROR),
             Results.inconclusive("quickstart", 4, Status.UNKNOWN));

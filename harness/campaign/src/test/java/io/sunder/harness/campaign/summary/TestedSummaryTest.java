@@ -2,29 +2,34 @@ package io.sunder.harness.campaign.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.campaign.runs.Liveness;
 import io.sunder.harness.campaign.runs.ResultFile;
-import io.sunder.harness.campaign.runs.RunFindings;
+import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunOutcome;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Provenance.ChangedSetting;
 import io.sunder.histories.history.Provenance.Software;
 import io.sunder.histories.verdict.DurabilitySettings;
 import io.sunder.histories.verdict.Guarantees;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TestedSummaryTest {
     private static RunSummary result(String scenario, String version, String... defects) {
+        return result(scenario, version, Guarantees.NONE, defects);
+    }
+
+    private static RunSummary result(String scenario, String version, Guarantees guarantees, String... defects) {
         Provenance provenance = new Provenance(
                 "7.7.7",
                 "",
@@ -37,19 +42,17 @@ class TestedSummaryTest {
                 List.of(new ChangedSetting("broker", "num.io.threads", "2", Optional.of("8"), false)),
                 false,
                 List.of("log.roll.hours is not in effect"));
-        return new RunSummary(
-                new RunKey(scenario, 1),
-                Status.VALID,
-                Status.VALID,
+        RunOutcome outcome = new RunOutcome.Checked(
+                Outcome.VALID,
+                "",
                 Map.of(),
-                RunSummary.Liveness.OK,
-                "",
-                1,
-                "",
                 List.of(),
-                Optional.of(provenance),
-                RunFindings.NONE,
-                Optional.empty());
+                List.of(),
+                Liveness.OK,
+                List.of(),
+                guarantees,
+                Optional.of(provenance));
+        return Results.timed(RunSummary.of(new RunKey(scenario, 1), outcome, ""), 1);
     }
 
     @Test
@@ -57,8 +60,7 @@ class TestedSummaryTest {
         ResultFile file = new ResultFile(directory);
         var effective = new DurabilitySettings(
                 List.of(3), List.of(1, 2), List.of("all"), List.of(false), Optional.of(1), List.of());
-        file.add(result("calm", "4.3.1", "KIP-101")
-                .withFindings(new RunFindings(List.of(), List.of(), Set.of(), Guarantees.NONE.with(effective))));
+        file.add(result("calm", "4.3.1", Guarantees.NONE.with(effective), "KIP-101"));
         CampaignPlan plan = new CampaignPlan(List.of(new RunKey("calm", 1)), "1", Map.of());
         CampaignReport report = CampaignReport.of(plan, file, new RunStore(directory));
         Path stepSummary = directory.resolve("step.md");

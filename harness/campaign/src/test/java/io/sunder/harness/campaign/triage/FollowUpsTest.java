@@ -9,11 +9,11 @@ import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunExecutor;
-import io.sunder.harness.campaign.runs.RunFindings.Stage;
-import io.sunder.harness.campaign.runs.RunFindings.Triaged;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.TriageRecord;
+import io.sunder.harness.campaign.runs.TriageRecord.Stage;
 import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
@@ -46,8 +46,8 @@ class FollowUpsTest {
         }
 
         @Override
-        public RunKey keyOfAdded(RunSummary result) {
-            return result.key();
+        public RunKey keyOfAdded(RunKey own) {
+            return own;
         }
 
         @Override
@@ -63,9 +63,9 @@ class FollowUpsTest {
 
     private static RunSummary kept(RunSummary result, double seconds) {
         long seed = result.key().seed();
-        return result.withSeconds(seconds)
-                .withRunPath("runs/" + seed)
-                .withOrigin(new Origin(result.key().scenario(), 0, seed, seed));
+        return Results.timed(result, seconds)
+                .movedTo("runs/" + seed)
+                .with(new TriageRecord.Enqueued(new Origin(result.key().scenario(), 0, seed, seed)));
     }
 
     private static RunSummary failed(String scenario, long seed, AnomalyKind anomaly, double seconds) {
@@ -90,7 +90,7 @@ class FollowUpsTest {
     @Test
     void aFasterRunDoesNotReplaceOneThatWasShrunk() {
         RunSummary slow = failed("s", 1, AnomalyKind.DUPLICATE, 9);
-        RunSummary shrunk = slow.withFindings(slow.findings().withTriaged(Triaged.NONE.reached(Stage.SHRUNK, 60)));
+        RunSummary shrunk = slow.with(new TriageRecord.FollowedUp(Stage.SHRUNK, 60));
 
         assertThat(chosen(failed("s", 2, AnomalyKind.DUPLICATE, 1), shrunk)).containsExactly(1L);
     }
@@ -102,8 +102,7 @@ class FollowUpsTest {
         Seal.ofThisUser().write(run.schedule(), text + "run: {runtime: process}\n");
         Files.copy(Path.of(System.getProperty("sunder.home"), "histories/examples/duplicate.jsonl"), run.history());
         ResultFile journal = new ResultFile(folder);
-        journal.add(
-                failed("s", 1, AnomalyKind.DUPLICATE, 1).withRunPath(run.path().toString()));
+        journal.add(failed("s", 1, AnomalyKind.DUPLICATE, 1).movedTo(run.path().toString()));
         RunExecutor forbidden = (planned, created) -> {
             throw new AssertionError("the cluster was used");
         };
@@ -124,17 +123,15 @@ class FollowUpsTest {
     @Test
     void aRunIsNotShrunkIfItPassedIsPendingHasNoViolationOrWasDeleted() {
         RunSummary failed = failed("s", 1, AnomalyKind.DUPLICATE, 1);
-        Triaged pending = new Triaged(
+        TriageRecord pending = new TriageRecord.Compared(
                 Map.of(
                         failed.findings().groups().get(0),
                         new FindingAttribution(ReferenceAnswer.PENDING, "duplicate", "")),
-                0,
-                0,
-                Stage.FOUND);
+                0);
 
         assertThat(chosen(
-                        failed.withFindings(failed.findings().withTriaged(pending)),
-                        failed.withRunPath(""),
+                        failed.with(pending),
+                        failed.movedTo(""),
                         kept(Results.valid("s", 2), 1),
                         kept(Results.stalled("s", 3, true, "OddException"), 1)))
                 .isEmpty();

@@ -66,7 +66,7 @@ class CrashPointsIT {
         Ended ended = sweep("idempotent");
 
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.VALID);
-        assertThat(crashes()).map(RunSummary::status).containsOnly(RunSummary.Status.VALID);
+        assertThat(crashes()).map(RunSummary::status).containsOnly("valid");
         assertThat(ended.output()).contains("ledgerList (LedgerApplication.java:");
         assertThat(folder.resolve("store/latest/crash-points/junit.xml"))
                 .content()
@@ -193,7 +193,7 @@ class CrashPointsIT {
         Ended ended = sunder("crash-points", "store/latest");
 
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.UNKNOWN);
-        assertThat(crashes()).map(RunSummary::status).containsOnly(RunSummary.Status.UNKNOWN);
+        assertThat(crashes()).map(RunSummary::status).containsOnly("unknown");
     }
 
     @Test

@@ -6,9 +6,9 @@ import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunOutcome;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
@@ -211,7 +211,7 @@ public final class Assessment {
                 reason = "it cannot be run here: " + e.getMessage();
             }
             RunSummary missing =
-                    RunSummary.of(new RunKey(name, options.seed()), Status.UNKNOWN, Status.VALID, Map.of(), reason);
+                    RunSummary.of(new RunKey(name, options.seed()), RunOutcome.Checked.unknown(reason), "");
             runs.put(name, new FailureRun(scenario, file, missing, Optional.empty()));
         }
         runner.runAll(plannedRuns, options.jobs(), new ResultListener() {

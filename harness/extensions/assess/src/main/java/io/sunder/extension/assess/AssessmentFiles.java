@@ -1,19 +1,21 @@
 package io.sunder.extension.assess;
 
 import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunOutcome;
+import io.sunder.harness.campaign.runs.RunOutcome.Checked;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignHtml;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.JUnitXml;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -77,7 +79,7 @@ final class AssessmentFiles {
                 .put("failure", run.failure().name())
                 .put("topic", run.trial().topic().name());
         run.trial().zone().ifPresent(zone -> json.put("zone", zone));
-        json.put("verdict", run.result().status().json());
+        json.put("verdict", run.result().status());
         run.damage()
                 .ifPresent(damage -> json.put("lost", damage.lost())
                         .put("loss-permitted-but-not-shown", damage.wasLucky())
@@ -106,16 +108,13 @@ final class AssessmentFiles {
         List<RunKey> entries =
                 report.rows.stream().map(row -> row.result().key()).toList();
         List<RunSummary> results = report.rows.stream()
-                .map(row -> RunSummary.of(
-                                row.result().key(),
-                                status(report.result(row)),
-                                Status.VALID,
-                                Harm.LOSS.isIn(row) && report.isRequired(row)
-                                        ? Map.of("lost-write", Harm.LOSS.amountIn(row))
-                                        : Map.of(),
-                                row.problem().orElse(""))
-                        .withSeconds(row.result().seconds())
-                        .withRunPath(row.result().runPath()))
+                .map(row -> new RunSummary(
+                        row.result().key(),
+                        ExpectedVerdict.VALID,
+                        outcome(report, row),
+                        row.result().seconds(),
+                        row.result().runPath(),
+                        List.of()))
                 .toList();
         RunStore store = new RunStore(report.options.directory());
         return CampaignReport.of(
@@ -124,12 +123,16 @@ final class AssessmentFiles {
                 report.rows.stream().map(FailureRun::result).collect(Collectors.toMap(RunSummary::key, store::files)));
     }
 
-    private static Status status(Result result) {
-        return switch (result) {
-            case PASSED -> Status.VALID;
-            case FAILED -> Status.INVALID;
-            case PENDING, UNKNOWN -> Status.UNKNOWN;
-            case ERROR -> Status.HARNESS_ERROR;
+    private static RunOutcome outcome(AssessmentReport report, FailureRun row) {
+        String problem = row.problem().orElse("");
+        Map<String, Long> lost = (Harm.LOSS.isIn(row) && report.isRequired(row))
+                ? Map.of("lost-write", Harm.LOSS.amountIn(row))
+                : Map.of();
+        return switch (report.result(row)) {
+            case PASSED -> Checked.of(Outcome.VALID, problem, lost);
+            case FAILED -> Checked.of(Outcome.INVALID, problem, lost);
+            case PENDING, UNKNOWN -> Checked.of(Outcome.UNKNOWN, problem, lost);
+            case ERROR -> new RunOutcome.HarnessError(problem);
         };
     }
 

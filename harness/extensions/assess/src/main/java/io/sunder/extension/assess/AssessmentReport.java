@@ -6,13 +6,13 @@ import io.sunder.extension.assess.Assessment.Options;
 import io.sunder.extension.assess.input.Configuration;
 import io.sunder.extension.assess.input.Configuration.Property;
 import io.sunder.extension.assess.input.Note;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.TestedSummary;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -214,7 +214,7 @@ public final class AssessmentReport {
 
     private List<String> footnotesOf(FailureRun row) {
         List<String> texts = new ArrayList<>();
-        if (row.result().status() != Status.VALID) {
+        if (!row.result().hasVerdict(Outcome.VALID)) {
             row.problem().ifPresent(texts::add);
         }
         if (!isRequired(row) && Harm.severeIn(row).isPresent()) {

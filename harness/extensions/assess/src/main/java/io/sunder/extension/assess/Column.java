@@ -1,6 +1,6 @@
 package io.sunder.extension.assess;
 
-import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -56,7 +56,7 @@ enum Column {
         long number = valueOf(damage);
         String count = String.format(Locale.ROOT, "%,d", number);
         return switch (this) {
-            case LOST -> count + (run.result().status() == Status.UNKNOWN ? "?" : damage.wasLucky() ? "*" : "");
+            case LOST -> count + (run.result().hasVerdict(Outcome.UNKNOWN) ? "?" : damage.wasLucky() ? "*" : "");
             case SKIPPED, FAILED, DUPLICATED, REORDERED -> count;
             case WENT_BACK -> number > 0 ? "yes" : "no";
             case NO_WRITES, NO_READS -> seconds(number);

@@ -2,10 +2,10 @@ package io.sunder.extension.assess;
 
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +81,7 @@ record FailureRun(FailureScenario scenario, Path file, RunSummary result, Option
     Optional<String> problem() {
         if (isSurvived()) {
             return Optional.empty();
-        } else if (result.status() != Status.VALID || Harm.LOSS.isIn(this)) {
+        } else if (!result.hasVerdict(Outcome.VALID) || Harm.LOSS.isIn(this)) {
             return Optional.of(result.headline() + knownBugs());
         }
         return Optional.of(Decision.of(items(true)).sentence());

@@ -5,10 +5,10 @@ import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunExecutor;
-import io.sunder.harness.campaign.runs.RunFindings;
 import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunOutcome;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.runs.TriageRecord;
 import io.sunder.harness.decision.EvidenceGaps;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -29,7 +29,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -141,7 +140,7 @@ final class EpisodeExecutor implements RunExecutor {
                 throw e;
             }
             LOG.warn("the files in {} are incomplete", directory.path(), e);
-            return result.withRemark("its files are incomplete: " + e.getMessage());
+            return result.with(new TriageRecord.Remark("its files are incomplete: " + e.getMessage()));
         }
     }
 
@@ -164,15 +163,15 @@ final class EpisodeExecutor implements RunExecutor {
     /** Returns the result of an episode. It is a harness error if Sunder itself failed and nothing new was found. */
     static RunSummary summarize(RunKey key, RunResult run, Baseline baseline) {
         Verdict verdict = run.verdict();
-        RunSummary result = RunSummary.of(key, ExpectedVerdict.VALID, run).against(baseline);
-        if (EvidenceGaps.unexplained(verdict.unknown(), run.violations()).stream()
-                .allMatch(reason -> reason.category() == UnknownReason.Category.VACUOUS)) {
-            // An episode that reaches a known bug has tested enough, even if some of its faults had no effect.
-            result = result.withFindings(
-                    new RunFindings(result.findings().groups(), List.of(), Set.of(), verdict.guarantees()));
-        }
-        return result.newFindings().isEmpty() && verdict.hasUnknown(UnknownReason.Category.HARNESS)
-                ? result.withStatus(Status.HARNESS_ERROR)
+        // An episode that reaches a known bug has tested enough, even if some of its faults had no effect.
+        boolean onlyVacuous = EvidenceGaps.unexplained(verdict.unknown(), run.violations()).stream()
+                .allMatch(reason -> reason.category() == UnknownReason.Category.VACUOUS);
+        RunOutcome.Checked checked = RunOutcome.Checked.of(
+                run, onlyVacuous ? List.of() : EvidenceGaps.messages(verdict, ExpectedVerdict.VALID, run.violations()));
+        String path = run.directory().path().toString();
+        RunSummary result = RunSummary.of(key, checked, path).against(baseline);
+        return (result.newFindings().isEmpty() && verdict.hasUnknown(UnknownReason.Category.HARNESS))
+                ? RunSummary.of(key, new RunOutcome.HarnessError(checked), path).against(baseline)
                 : result;
     }
 }

@@ -8,8 +8,9 @@ import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunExecutor;
 import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunOutcome;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.runs.TriageRecord;
 import io.sunder.harness.campaign.triage.TriagedJob;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.error.RunException;
@@ -166,8 +167,8 @@ final class EpisodeSource implements TriagedJob {
 
     /** Adds an episode that cannot run to the journal, where it counts as one without a verdict. */
     private void recordUnsupported(RunKey key, Origin origin, ScenarioException reason) {
-        journal.add(RunSummary.of(key, Status.UNKNOWN, Status.VALID, Map.of(), "not supported: " + reason.getMessage())
-                .withOrigin(origin));
+        RunOutcome outcome = RunOutcome.Checked.unknown("not supported: " + reason.getMessage());
+        journal.add(RunSummary.of(key, outcome, "").with(new TriageRecord.Enqueued(origin)));
         if (++consecutiveUnsupported >= MAX_CONSECUTIVE_UNSUPPORTED) {
             throw new RunException("the hunt was aborted: " + reason.getMessage(), reason);
         }
@@ -245,7 +246,7 @@ final class EpisodeSource implements TriagedJob {
 
     /** Reruns are numbered like episodes, so that those of different shards differ. */
     @Override
-    public RunKey keyOfAdded(RunSummary result) {
+    public RunKey keyOfAdded(RunKey own) {
         long added = journal.latest().stream()
                 .filter(saved -> saved.key().scenario().equals(RunKey.HUNT_RERUN))
                 .count();

@@ -13,12 +13,12 @@ import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.io.console.Console;
 import io.sunder.histories.verdict.Printable;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ final class HuntReport {
                         counted(episodes.size(), "episode"),
                         episodes.stream().mapToDouble(RunSummary::seconds).sum() / 60,
                         episodes.stream()
-                                .filter(result -> result.status() == Status.UNKNOWN)
+                                .filter(result -> result.hasVerdict(Outcome.UNKNOWN))
                                 .count())
                 + (redrawn == 0
                         ? ""

@@ -7,7 +7,6 @@ import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.SyntheticRun;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -84,7 +83,7 @@ class DiagnosisTest {
 
         assertThat(causes(result)).contains("KAFKA-15591");
         assertEquals(Result.PASSED, result.result());
-        assertEquals(Status.INVALID, result.status());
+        assertEquals("invalid", result.status());
     }
 
     @Test
@@ -190,7 +189,7 @@ class DiagnosisTest {
         RunSummary result = diagnose(known(), UnknownReason.Kind.FAULT_FAILED, UnknownReason.Kind.NOT_RECOVERED);
 
         assertThat(FindingCause.ofCluster(result)).isEmpty();
-        assertEquals(Status.HARNESS_ERROR, result.status());
+        assertEquals("harness-error", result.status());
     }
 
     @Test
@@ -199,6 +198,6 @@ class DiagnosisTest {
                 diagnose(new SyntheticRun("1:0:0 1:0:0").result(folder), UnknownReason.Kind.CHECKER_CRASHED);
 
         assertThat(causes(result)).contains("duplicate");
-        assertEquals(Status.INVALID, result.status());
+        assertEquals("invalid", result.status());
     }
 }

@@ -6,13 +6,12 @@ import io.sunder.extension.hunt.reference.Reference;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.Liveness;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunExecutor;
-import io.sunder.harness.campaign.runs.RunFindings;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.RunException;
@@ -29,6 +28,7 @@ import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -98,25 +98,17 @@ final class FakeHunt {
                 writeHistory("lost-write", directory);
             }
             return Results.found(key.scenario(), key.seed(), groups)
-                    .withRunPath(directory.path().toString());
+                    .movedTo(directory.path().toString());
         };
     }
 
     /** Ends without a violation, after an outage of this length. */
     static Outcome outage(long ms) {
-        return (key, directory) -> new RunSummary(
+        Liveness liveness = new Liveness(ms, true, true, true, Optional.empty());
+        return (key, directory) -> RunSummary.of(
                 key,
-                Status.VALID,
-                Status.VALID,
-                Map.of(),
-                new RunSummary.Liveness(ms, true, true, true, Optional.empty()),
-                "",
-                0,
-                directory.path().toString(),
-                List.of(),
-                Optional.empty(),
-                RunFindings.NONE,
-                Optional.empty());
+                Results.outcome(Verdict.Outcome.VALID, "", liveness, List.of()),
+                directory.path().toString());
     }
 
     /** Ends with one of the example histories. */

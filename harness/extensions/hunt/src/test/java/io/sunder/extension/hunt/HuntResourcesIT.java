@@ -10,7 +10,6 @@ import io.sunder.extension.hunt.ResourceSamples.Resource;
 import io.sunder.extension.hunt.feature.FeatureChoice;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.DirectoryTree;
 import io.sunder.harness.run.plan.Runtimes;
@@ -64,10 +63,12 @@ class HuntResourcesIT {
         System.out.println("Ranges in each third of " + samples.size() + " episodes:\n" + samples.table());
         assertThat(samples.growing()).as(samples.table()).isEmpty();
         assertThat(results)
-                .filteredOn(result -> result.status() == Status.VALID)
+                .filteredOn(result -> result.status().equals("valid"))
                 .as("valid episodes; one that fails to start uses few resources")
                 .hasSizeGreaterThanOrEqualTo(samples.size() / 2);
-        assertThat(results).as("the broker has no defect").noneMatch(result -> result.status() == Status.INVALID);
+        assertThat(results)
+                .as("the broker has no defect")
+                .noneMatch(result -> result.status().equals("invalid"));
     }
 
     /** The unpooled allocator counts a buffer until it is released, even if it is garbage collected. */

@@ -13,10 +13,9 @@ import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunExecutor;
-import io.sunder.harness.campaign.runs.RunFindings;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.runs.TriageRecord;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.SyntheticRun;
@@ -87,7 +86,7 @@ class HuntTest {
         List<RunSummary> results = hunt.run(3, scenario -> scenario.seed() == 2 ? UNREADABLE : VALID)
                 .results();
 
-        assertThat(results).map(RunSummary::status).containsExactly(Status.VALID, Status.HARNESS_ERROR, Status.VALID);
+        assertThat(results).map(RunSummary::status).containsExactly("valid", "harness-error", "valid");
         assertThat(results.get(1).message()).contains("no-such-history");
         assertThat(Path.of(results.get(1).runPath())).isDirectory();
         assertThat(results.get(0).runPath()).isEmpty();
@@ -134,9 +133,7 @@ class HuntTest {
         CampaignReport report = hunt.run(3, scenario -> scenario.seed() == 1 ? VALID : example("vacuous-fault"));
 
         assertThat(hunt.episodes).map(Scenario::seed).containsExactly(1L, 3L);
-        assertThat(report.results())
-                .map(RunSummary::status)
-                .containsExactly(Status.VALID, Status.VALID, Status.UNKNOWN);
+        assertThat(report.results()).map(RunSummary::status).containsExactly("valid", "valid", "unknown");
     }
 
     @Test
@@ -153,12 +150,12 @@ class HuntTest {
                 hunt.run(2, scenario -> hunt.episodes.contains(scenario) ? VALID : needsF2.apply(scenario));
 
         assertThat(shrunk(resumed).faults()).map(FaultSpec::id).containsExactly("f2");
-        assertThat(resumed.results().get(0).findings().triaged().stage()).isEqualTo(RunFindings.Stage.SHRUNK);
+        assertThat(resumed.results().get(0).findings().stage()).isEqualTo(TriageRecord.Stage.SHRUNK);
 
         CampaignReport confirmed = hunt.run(3, needsF2);
 
         assertThat(hunt.reruns).as("only the replay on real nodes remains").hasSize(1);
-        assertThat(confirmed.results().get(0).findings().triaged().stage()).isEqualTo(RunFindings.Stage.FINISHED);
+        assertThat(confirmed.results().get(0).findings().stage()).isEqualTo(TriageRecord.Stage.FINISHED);
     }
 
     @Test
@@ -201,7 +198,7 @@ class HuntTest {
 
         assertThat(hunt.run(25, scenario -> VALID).results())
                 .map(RunSummary::status)
-                .containsOnly(Status.VALID);
+                .containsOnly("valid");
     }
 
     @Test
@@ -302,7 +299,7 @@ class HuntTest {
         hunt.budget = Duration.ZERO;
         CampaignReport resumed = hunt.run(scenario -> VALID);
 
-        assertThat(resumed.results()).map(RunSummary::status).containsExactly(Status.VALID, Status.INVALID);
+        assertThat(resumed.results()).map(RunSummary::status).containsExactly("valid", "invalid");
         assertThat(resumed.decision().result()).isEqualTo(Result.FAILED);
         assertThat(resumed.findings().lines())
                 .anyMatch(line -> line.contains("duplicate") && line.contains("episode 5"));

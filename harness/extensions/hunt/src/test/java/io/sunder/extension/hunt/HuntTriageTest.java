@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.campaign.runs.RunKey;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.FindingSummary;
 import io.sunder.harness.decision.Result;
@@ -145,7 +144,7 @@ class HuntTriageTest {
 
         assertThat(report.decision().result()).isEqualTo(Result.FAILED);
         assertThat(report.results())
-                .filteredOn(result -> result.status() == Status.INVALID)
+                .filteredOn(result -> result.status().equals("invalid"))
                 .hasSizeGreaterThanOrEqualTo(RUNS / 6)
                 .allMatch(result -> result.result() == Result.FAILED);
         assertThat(report.findings().sections())

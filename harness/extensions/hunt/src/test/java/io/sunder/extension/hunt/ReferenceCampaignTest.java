@@ -14,12 +14,13 @@ import io.sunder.harness.campaign.Merge;
 import io.sunder.harness.campaign.Seeds;
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.Liveness;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunExecutor;
-import io.sunder.harness.campaign.runs.RunFindings;
+import io.sunder.harness.campaign.runs.RunOutcome;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.decision.ReferenceAnswer;
@@ -37,12 +38,15 @@ import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Provenance.Software;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalySelector;
+import io.sunder.histories.verdict.Guarantees;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +60,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,7 +82,7 @@ class ReferenceCampaignTest {
     private String folder = "results";
     private String cache = "cache";
     private Set<AnomalySelector> expected = Set.of();
-    private Status withoutViolations = Status.VALID;
+    private Outcome withoutViolations = Outcome.VALID;
     private List<String> gapsOfViolations = List.of();
     private Duration budget = TimeBudget.UNLIMITED;
     private WorkShard shard = WorkShard.ALL;
@@ -151,29 +154,27 @@ class ReferenceCampaignTest {
     private RunSummary result(PlannedRun attempt, List<ViolationGroup> groups) {
         Software client = new Software("kafka-clients", Optional.empty(), Optional.empty());
         Software trunk = new Software("kafka", Optional.of("4.5.0-SNAPSHOT"), Optional.empty());
+        RunOutcome outcome = new RunOutcome.Checked(
+                groups.isEmpty() ? withoutViolations : Outcome.INVALID,
+                groups.isEmpty() ? "" : "violated",
+                Results.violations(groups),
+                groups,
+                groups.isEmpty() ? List.of() : gapsOfViolations,
+                new Liveness(
+                        outageMs.applyAsLong(attempt.settings().scenario()), recovers, true, true, Optional.empty()),
+                List.of(),
+                Guarantees.NONE,
+                Optional.of(new Provenance(
+                        "1", "", trunk, List.of(), client, true, List.of(), List.of(), List.of(), false, List.of())));
+        RunDirectory run =
+                RunDirectory.create(attempt.settings().store(), attempt.key().scenario(), Instant.now());
         return new RunSummary(
                 attempt.key(),
-                groups.isEmpty() ? withoutViolations : Status.INVALID,
-                Status.VALID,
-                groups.stream()
-                        .collect(Collectors.toMap(
-                                group -> group.signature().anomaly().json(), ViolationGroup::count, Long::sum)),
-                new RunSummary.Liveness(
-                        outageMs.applyAsLong(attempt.settings().scenario()), recovers, true, true, Optional.empty()),
-                groups.isEmpty() ? "" : "violated",
+                new ExpectedVerdict("valid", expected),
+                outcome,
                 0,
-                RunDirectory.create(attempt.settings().store(), attempt.key().scenario(), Instant.now())
-                        .path()
-                        .toString(),
-                List.of(),
-                Optional.of(new Provenance(
-                        "1", "", trunk, List.of(), client, true, List.of(), List.of(), List.of(), false, List.of())),
-                new RunFindings(
-                        groups,
-                        groups.isEmpty() ? List.of() : gapsOfViolations,
-                        expected,
-                        RunFindings.NONE.guarantees()),
-                Optional.empty());
+                run.path().toString(),
+                List.of());
     }
 
     private long runsOnReference() {
@@ -286,7 +287,7 @@ class ReferenceCampaignTest {
 
     @Test
     void aClusterThatDoesNotRecoverIsComparedByItsOutage() throws Exception {
-        withoutViolations = Status.UNKNOWN;
+        withoutViolations = Outcome.UNKNOWN;
         recovers = false;
 
         expect(runWithOutages(run -> 60_000, 2_000), Result.FAILED, "regression: unavailable");
@@ -492,7 +493,7 @@ class ReferenceCampaignTest {
 
     @Test
     void aFindingFailsIfNoRunOfTheReferenceTestsAnything() throws Exception {
-        withoutViolations = Status.UNKNOWN;
+        withoutViolations = Outcome.UNKNOWN;
         expect(run(always(LOST_WRITE), VALID), Result.FAILED, "none of its 6 runs has tested anything");
     }
 

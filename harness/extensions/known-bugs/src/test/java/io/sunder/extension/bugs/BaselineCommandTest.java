@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.sunder.harness.campaign.Merge;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ResultFile;
-import io.sunder.harness.campaign.runs.RunFindings;
 import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunOutcome;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.GitHubNotes;
@@ -15,6 +15,7 @@ import io.sunder.harness.cli.Invocation;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.SyntheticRun;
+import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -26,7 +27,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +47,7 @@ class BaselineCommandTest {
 
     private RunSummary result(long seed, SyntheticRun run, ExpectedVerdict expected) {
         return RunSummary.of(new RunKey("quickstart", seed), expected, run.result(folder.resolve("run" + seed)))
-                .withRunPath("");
+                .movedTo("");
     }
 
     /** Creates a campaign of two seeds whose run directories are gone. The first seed has KAFKA-15591. */
@@ -60,6 +60,21 @@ class BaselineCommandTest {
 
     private void night(SyntheticRun second) {
         night(result(2, second, ExpectedVerdict.VALID));
+    }
+
+    /** Returns a result with other groups and gaps than its check has found. */
+    private static RunSummary changed(RunSummary run, List<ViolationGroup> groups, List<String> gaps) {
+        RunOutcome outcome = new RunOutcome.Checked(
+                run.outcome().checked().verdict(),
+                run.message(),
+                run.violations(),
+                groups,
+                gaps,
+                run.liveness(),
+                run.details(),
+                run.guarantees(),
+                run.provenance());
+        return new RunSummary(run.key(), run.expected(), outcome, 0, run.runPath(), List.of());
     }
 
     @Test
@@ -79,7 +94,7 @@ class BaselineCommandTest {
     @Test
     void aRecognizedBugFailsWithTheCommandThatAcceptsItAndNothingElse() throws IOException {
         night(result(2, new SyntheticRun(SyntheticRun.KAFKA_15591), ExpectedVerdict.VALID)
-                .withRunPath(folder.resolve("run2").toString()));
+                .movedTo(folder.resolve("run2").toString()));
 
         sunder(CAMPAIGN).expect(ExitCode.INVALID, "to accept only KAFKA-15591", "run2 --ticket KAFKA-15591");
         assertThat(folder.resolve("night/summary.html")).content().contains("--ticket KAFKA-15591");
@@ -165,8 +180,7 @@ class BaselineCommandTest {
     @Test
     void aKnownFindingDoesNotHideAnUnknownVerdict() {
         RunSummary known = result(2, new SyntheticRun(SyntheticRun.KAFKA_15591), ExpectedVerdict.VALID);
-        night(known.withFindings(new RunFindings(
-                known.findings().groups(), List.of("the final read is incomplete"), Set.of(), known.guarantees())));
+        night(changed(known, known.findings().groups(), List.of("the final read is incomplete")));
 
         sunder(CAMPAIGN + " --baseline kafka").expect(ExitCode.UNKNOWN);
         assertThat(folder.resolve("night/junit.xml"))
@@ -177,8 +191,8 @@ class BaselineCommandTest {
     @Test
     void aViolationWithoutASignatureIsNew() {
         RunSummary mixed = result(2, new SyntheticRun(SyntheticRun.KNOWN_AND_NEW), ExpectedVerdict.VALID);
-        night(mixed.withFindings(
-                mixed.findings().withGroups(mixed.findings().groups().subList(0, 1))));
+        night(changed(
+                mixed, mixed.findings().groups().subList(0, 1), mixed.findings().gaps()));
 
         sunder(CAMPAIGN + " --baseline kafka").expect(ExitCode.INVALID);
     }
@@ -200,11 +214,7 @@ class BaselineCommandTest {
     void anExpectedViolationDoesNotHideAFailedHeal(String expect, Result category) {
         Scenario scenario = ScenarioFile.parse("a", "name: a\nexpect: " + expect);
         RunSummary found = result(1, new SyntheticRun(SyntheticRun.LAST_BATCH_REJECTED), scenario.expected());
-        RunSummary unhealed = found.withFindings(new RunFindings(
-                found.findings().groups(),
-                List.of("the fault was not healed"),
-                found.findings().expectedAnomalies(),
-                found.guarantees()));
+        RunSummary unhealed = changed(found, found.findings().groups(), List.of("the fault was not healed"));
 
         assertEquals(category, unhealed.result());
         assertEquals(category == Result.UNKNOWN, unhealed.reason().endsWith("was not healed"));

@@ -7,8 +7,8 @@ import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.Proportion;
 import io.sunder.harness.campaign.runs.Reproduction;
 import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.cli.option.ExitCode;
@@ -104,7 +104,7 @@ class SimulatedReplayTest {
                 false);
         reproduction.expectExactly(original);
         RunSummary result = Results.of("s", 7, status, status == Status.INVALID ? Map.of("lost-write", 1L) : Map.of())
-                .withRunPath(replay.toString());
+                .movedTo(replay.toString());
         reproduction.replay(
                 new ParallelRunner(new OngoingRuns(), (attempt, created) -> result, System::nanoTime),
                 saved.plan(saved.exactScenario().orElseThrow(), store));

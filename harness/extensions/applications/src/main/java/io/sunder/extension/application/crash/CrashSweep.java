@@ -13,9 +13,9 @@ import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunOutcome;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
@@ -240,12 +240,10 @@ public final class CrashSweep {
 
     private RunSummary conclude(CrashPoint point, RunSummary result) {
         if (crashRuns.isExact() && result.hasVerdict() && !hasReached(result, point)) {
-            String problem = "the run diverged before the crash, and ended "
-                    + result.status().json();
-            return RunSummary.of(result.key(), Status.UNKNOWN, Status.VALID, Map.of(), problem)
-                    .withRunPath(result.runPath());
+            String problem = "the run diverged before the crash, and ended " + result.status();
+            return RunSummary.of(result.key(), RunOutcome.Checked.unknown(problem), result.runPath());
         }
-        return result.status() == Status.VALID ? result.deleteRun() : result;
+        return result.hasVerdict(Outcome.VALID) ? result.deleteRun() : result;
     }
 
     private static boolean hasReached(RunSummary result, CrashPoint point) {

@@ -9,7 +9,6 @@ import io.sunder.extension.application.deployment.CrashPointLog;
 import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.JUnitXml;
@@ -48,15 +47,14 @@ record SweepReport(
     private static final int MAX_CYCLE = 40;
 
     private static String status(RunSummary result) {
-        return switch (result.status()) {
-            case VALID -> "safe";
-            case INVALID -> "unsafe";
-            case UNKNOWN, HARNESS_ERROR -> "undecided";
-        };
+        if (isUndecided(result)) {
+            return "undecided";
+        }
+        return result.hasVerdict(Outcome.VALID) ? "safe" : "unsafe";
     }
 
     static boolean isUndecided(RunSummary result) {
-        return result.status() != Status.VALID && result.status() != Status.INVALID;
+        return !result.hasVerdict(Outcome.VALID) && !result.hasVerdict(Outcome.INVALID);
     }
 
     String row(CrashPoint point, RunSummary result) {
@@ -106,7 +104,7 @@ record SweepReport(
     /** Decides the sweep. Its items are the search for windows, each crash, and each effect without a crash. */
     Decision decision(List<Window> windows) {
         long unsafe = results.values().stream()
-                .filter(result -> result.status() == Status.INVALID)
+                .filter(result -> result.hasVerdict(Outcome.INVALID))
                 .count();
         String found = unsafe == 0 ? "no unsafe window" : counted(windows.size(), "unsafe window");
         List<Item> items = new ArrayList<>(undecided());
@@ -114,7 +112,7 @@ record SweepReport(
                 found + " at " + results.size() + " of " + sequence.all().size() + " points", results.size(), unsafe));
         // Adds the valid runs too, because they may have lost records in a way that the settings allow.
         results.forEach((point, result) -> {
-            if (result.status() == Status.VALID) {
+            if (result.hasVerdict(Outcome.VALID)) {
                 items.add(new RunItem(
                         Optional.of("point " + point.number()),
                         Outcome.VALID,
@@ -268,8 +266,14 @@ record SweepReport(
             String name = scenario + ": a crash" + ofProgram(point) + " " + point.describe();
             worst.merge(
                     name,
-                    result.withKey(new RunKey(name, 1)),
-                    (one, other) -> one.status() == Status.VALID || other.status() == Status.INVALID ? other : one);
+                    new RunSummary(
+                            new RunKey(name, 1),
+                            result.expected(),
+                            result.outcome(),
+                            result.seconds(),
+                            result.runPath(),
+                            result.triage()),
+                    (one, other) -> one.hasVerdict(Outcome.VALID) || other.hasVerdict(Outcome.INVALID) ? other : one);
         });
         List<RunKey> entries = worst.values().stream().map(RunSummary::key).toList();
         return CampaignReport.of(new CampaignPlan(entries, "1", Map.of()), List.copyOf(worst.values()), Map.of())

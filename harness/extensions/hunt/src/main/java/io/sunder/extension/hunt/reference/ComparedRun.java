@@ -1,8 +1,8 @@
 package io.sunder.extension.hunt.reference;
 
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -21,8 +21,8 @@ record ComparedRun(long seed, boolean conclusive, long steps, List<Finding> find
     }
 
     static boolean isConclusive(RunSummary run) {
-        return run.status() == Status.INVALID
-                || (run.status() == Status.VALID && run.liveness().tested());
+        return run.hasVerdict(Outcome.INVALID)
+                || (run.hasVerdict(Outcome.VALID) && run.liveness().exercised());
     }
 
     /** Returns how many violations of an anomaly have one of some manifestations. */

@@ -7,10 +7,14 @@ import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.ResultListener;
-import io.sunder.harness.campaign.runs.RunFindings.Stage;
-import io.sunder.harness.campaign.runs.RunFindings.Triaged;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.TriageRecord.Compared;
+import io.sunder.harness.campaign.runs.TriageRecord.Enqueued;
+import io.sunder.harness.campaign.runs.TriageRecord.OutageCompared;
+import io.sunder.harness.campaign.runs.TriageRecord.Remark;
+import io.sunder.harness.campaign.runs.TriageRecord.Simulated;
+import io.sunder.harness.campaign.runs.TriageRecord.Unplanned;
 import io.sunder.harness.campaign.triage.ComparisonRun;
 import io.sunder.harness.campaign.triage.TriagedJob;
 import io.sunder.harness.campaign.triage.Urgency;
@@ -20,7 +24,6 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,9 +41,6 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 final class OutageLeads {
-    /** The start of each gap that a lead adds to its result. */
-    private static final String GAP = "its outage ";
-
     private static final Comparator<OutageLead> BY_LENGTH =
             Comparator.comparingLong(lead -> lead.result.liveness().unavailableMs());
 
@@ -137,10 +137,10 @@ final class OutageLeads {
         for (OutageLead lead : leads.values()) {
             Optional<String> gap = Optional.empty();
             if (open.contains(lead) && lead.needsAnotherJob()) {
-                gap = Optional.of(
-                        GAP + "is probably much longer than on " + reference + ", but the comparison is unfinished");
+                gap = Optional.of("its outage is probably much longer than on " + reference
+                        + ", but the comparison is unfinished");
             } else if (open.contains(lead) && lead.isOpen() && !job.isSample()) {
-                gap = Optional.of(GAP
+                gap = Optional.of("its outage "
                         + lead.scenario
                                 .obstacle()
                                 .map(why ->
@@ -182,27 +182,16 @@ final class OutageLeads {
         Optional<RunSummary> saved = journal.latest().stream()
                 .filter(result -> result.origin().equals(Optional.of(lead.origin)))
                 .findFirst();
-        Optional<String> marked = saved.stream()
-                .flatMap(result -> result.findings().gaps().stream())
-                .filter(text -> text.startsWith(GAP))
-                .findFirst();
-        if (!gap.equals(marked)) {
-            RunKey key = saved.orElseGet(() -> comparison.add(ReferenceComparison.withoutGaps(lead.result)
-                            .withRunPath("")
-                            .withSeconds(0)))
-                    .key();
-            journal.update(key, result -> {
-                List<String> gaps = new ArrayList<>(result.findings().gaps());
-                marked.ifPresent(gaps::remove);
-                gap.ifPresent(gaps::add);
-                return ReferenceComparison.withGaps(result, gaps);
-            });
+        if (saved.isPresent()) {
+            journal.append(saved.get().key(), new OutageCompared(gap));
+        } else if (gap.isPresent()) {
+            comparison.addUntimed(lead.result.movedTo("").with(new Unplanned(), new OutageCompared(gap)));
         }
     }
 
     /** Adds a run that has exceeded the limit of a proven lead to the journal, as a regression. */
     private void addDemonstration(OutageLead lead, RunSummary run) {
-        RunSummary result = ReferenceComparison.withoutGaps(run).against(job.baseline());
+        RunSummary result = run.with(new Unplanned()).against(job.baseline());
         Map<ViolationGroup, FindingAttribution> answers = result.findings().groups().stream()
                 .filter(OutageLeads::isOutage)
                 .collect(Collectors.toMap(
@@ -214,10 +203,11 @@ final class OutageLeads {
             }
             return;
         }
-        Triaged triaged = new Triaged(answers, 0, ReferenceComparison.steps(run), Stage.FOUND);
-        listener.compared(comparison.add(result.withFindings(result.findings().withTriaged(triaged))
-                .withOrigin(lead.origin.withSeed(seed))
-                .withRemark("its max-unavailable is three times the longest outage on " + reference)));
+        listener.compared(comparison.add(result.with(
+                new Enqueued(lead.origin.withSeed(seed)),
+                new Simulated(ReferenceComparison.steps(run)),
+                new Compared(answers, 0),
+                new Remark("its max-unavailable is three times the longest outage on " + reference))));
     }
 
     private final class LeadOffer implements ComparisonRun {

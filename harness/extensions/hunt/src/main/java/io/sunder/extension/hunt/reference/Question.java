@@ -56,7 +56,7 @@ final class Question {
         this.finding = finding;
         this.cause = cause;
         this.origin = result.origin().orElseThrow();
-        this.steps = result.findings().triaged().steps();
+        this.steps = result.findings().steps();
         this.seconds = result.seconds();
         this.presumedOld = presumedOld;
         this.carried = carried;

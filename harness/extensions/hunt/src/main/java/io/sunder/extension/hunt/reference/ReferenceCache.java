@@ -1,7 +1,7 @@
 package io.sunder.extension.hunt.reference;
 
 import io.sunder.harness.campaign.runs.JsonFile;
-import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.ResultLine;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.io.files.StoredFormat;
@@ -43,7 +43,7 @@ record ReferenceCache(List<Entry> scenarios) {
             List<ComparedRun> ofBuild,
             List<JsonNode> pending) {
         Entry {
-            pending.forEach(ResultFile::fromJson); // rejects a damaged file while it is read
+            pending.forEach(ResultLine::fromJson); // rejects a damaged file while it is read
         }
     }
 

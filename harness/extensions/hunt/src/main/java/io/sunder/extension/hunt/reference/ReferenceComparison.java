@@ -9,12 +9,17 @@ import io.sunder.harness.campaign.runs.Origin;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.ResultLine;
 import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunFindings;
-import io.sunder.harness.campaign.runs.RunFindings.Stage;
-import io.sunder.harness.campaign.runs.RunFindings.Triaged;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.TriageRecord.Classified;
+import io.sunder.harness.campaign.runs.TriageRecord.Compared;
+import io.sunder.harness.campaign.runs.TriageRecord.Enqueued;
+import io.sunder.harness.campaign.runs.TriageRecord.Remark;
+import io.sunder.harness.campaign.runs.TriageRecord.Simulated;
+import io.sunder.harness.campaign.runs.TriageRecord.Unplanned;
 import io.sunder.harness.campaign.triage.ComparisonRun;
 import io.sunder.harness.campaign.triage.ReferenceBuild;
 import io.sunder.harness.campaign.triage.TriagedJob;
@@ -95,7 +100,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                         .noneMatch(open::contains))
                 .forEach(decided -> reviewed.add(decided.key()));
         for (Entry entry : cache.scenarios()) {
-            entry.pending().stream().map(ResultFile::fromJson).forEach(earlier -> carry(earlier, entry.fingerprint()));
+            entry.pending().stream().map(ResultLine::fromJson).forEach(earlier -> carry(earlier, entry.fingerprint()));
         }
     }
 
@@ -113,14 +118,17 @@ final class ReferenceComparison implements ReferenceBuild.Session {
             leads.add(earlier);
             return;
         }
-        Triaged triaged = earlier.findings().triaged();
-        // The earlier job has reported the time that it spent.
-        Triaged continued = new Triaged(reopened(triaged), 0, triaged.steps(), Stage.FOUND);
-        RunSummary carried = withoutGaps(earlier.withFindings(earlier.findings().withTriaged(continued)))
-                .against(job.baseline())
-                .withRunPath("")
-                .withSeconds(0)
-                .withDetails(List.of("an earlier job found this, and has its run"));
+        RunFindings found = earlier.findings();
+        Map<ViolationGroup, FindingAttribution> reopened = reopened(found.answers());
+        // The earlier job has reported the time that it spent, and how far it has shrunk the run.
+        RunSummary carried = new RunSummary(earlier.key(), earlier.expected(), earlier.outcome(), 0, "", List.of())
+                .with(
+                        new Enqueued(found.origin().orElseThrow()),
+                        new Unplanned(),
+                        new Simulated(found.steps()),
+                        new Compared(reopened, 0),
+                        new Remark("an earlier job found this, and has its run"))
+                .against(job.baseline());
         journal.latest().stream()
                 .filter(saved -> saved.origin().equals(earlier.origin())
                         && saved.message().equals(earlier.message())
@@ -130,7 +138,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 .or(() -> carried.isPending() ? Optional.of(add(carried)) : Optional.empty())
                 .filter(result -> !reviewed.contains(result.key()))
                 .ifPresent(result -> {
-                    if (!continued.attributions().equals(triaged.attributions())) {
+                    if (!reopened.equals(found.answers())) {
                         earlierRegressions.put(result.key(), earlier);
                     }
                     ask(result, true);
@@ -138,38 +146,30 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     }
 
     /** A regression is asked again. If the build is unchanged, its cached runs give the same answer at once. */
-    private static Map<ViolationGroup, FindingAttribution> reopened(Triaged triaged) {
-        Map<ViolationGroup, FindingAttribution> attributions = new HashMap<>(triaged.attributions());
+    private static Map<ViolationGroup, FindingAttribution> reopened(Map<ViolationGroup, FindingAttribution> answers) {
+        Map<ViolationGroup, FindingAttribution> attributions = new HashMap<>(answers);
         attributions.replaceAll((group, found) -> found.kind() == ReferenceAnswer.REGRESSION
                 ? new FindingAttribution(ReferenceAnswer.PENDING, found.cause(), "a regression in an earlier job")
                 : found);
         return attributions;
     }
 
-    /**
-     * Removes the gaps of a result that the comparison adds. The job has not planned its run, so only its violations
-     * count.
-     */
-    static RunSummary withoutGaps(RunSummary result) {
-        return withGaps(result, List.of());
-    }
-
-    static RunSummary withGaps(RunSummary result, List<String> gaps) {
-        RunFindings found = result.findings();
-        return result.withFindings(
-                new RunFindings(found.groups(), gaps, found.expectedAnomalies(), found.guarantees(), found.triaged()));
-    }
-
     /** Adds a result that is not one of the job's own runs to the journal, under an unused key. */
     RunSummary add(RunSummary result) {
-        return journal.add(result.withKey(job.keyOfAdded(result)));
+        return journal.add(job.keyOfAdded(result.key()), result);
+    }
+
+    /** Like {@link #add}, for a run whose time counts for another result. */
+    RunSummary addUntimed(RunSummary result) {
+        return add(new RunSummary(
+                result.key(), result.expected(), result.outcome(), 0, result.runPath(), result.triage()));
     }
 
     @Override
     public RunSummary prepare(RunSummary result) {
         List<Part> parts = Finding.split(result);
-        RunSummary split = result.withFindings(
-                result.findings().withGroups(parts.stream().map(Part::group).toList()));
+        RunSummary split =
+                result.with(new Classified(parts.stream().map(Part::group).toList()));
         List<ViolationGroup> unexpected = split.newFindings();
         Map<ViolationGroup, FindingAttribution> first = new HashMap<>();
         for (Part part : parts) {
@@ -185,9 +185,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 first.put(group, new FindingAttribution(ReferenceAnswer.PENDING, cause, "not yet run on " + reference));
             }
         }
-        return first.isEmpty()
-                ? result
-                : split.withFindings(split.findings().withTriaged(new Triaged(first, 0, steps(result), Stage.FOUND)));
+        return first.isEmpty() ? result : split.with(new Simulated(steps(result)), new Compared(first, 0));
     }
 
     static long steps(RunSummary result) {
@@ -324,7 +322,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
      */
     boolean keepIfNews(RunSummary sample, Sample run) {
         ComparedScenario scenario = run.scenario();
-        RunSummary prepared = prepare(withoutGaps(sample).against(job.baseline()));
+        RunSummary prepared = prepare(sample.with(new Unplanned()).against(job.baseline()));
         boolean news = Finding.split(prepared).stream()
                 .filter(part -> prepared.findings().is(ReferenceAnswer.PENDING, part.group()))
                 .anyMatch(part -> questions.stream()
@@ -336,10 +334,9 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                         .filter(RunSummary::hasCertainlyFailed)
                         .noneMatch(saved -> FindingCause.allOf(saved).containsAll(FindingCause.allOf(prepared)));
         if (news) {
-            // The time of the run counts for the result that was compared.
-            RunSummary added = add(prepared.withOrigin(run.origin().withSeed(run.seed()))
-                    .withSeconds(0)
-                    .withRemark("found while comparing " + run.key() + " with " + reference));
+            RunSummary added = addUntimed(prepared.with(
+                    new Enqueued(run.origin().withSeed(run.seed())),
+                    new Remark("found while comparing " + run.key() + " with " + reference)));
             ask(added, false);
             listener.compared(added);
         }
@@ -350,23 +347,21 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         changed.forEach(key -> listener.compared(update(key)));
     }
 
-    /** Appends a result to the journal again, with the answers and the evidence so far. */
+    /** Appends the answers and the evidence so far to a result in the journal. */
     private RunSummary update(RunKey key) {
         Map<Manifestation, FindingAttribution> answers = new HashMap<>();
         questions.stream()
                 .filter(question -> question.key.equals(key))
                 .forEach(question -> answers.put(question.finding.manifestation(), questions.attribution(question)));
-        double more = Objects.requireNonNullElse(unsavedSeconds.remove(key), 0.0);
-        return journal.update(key, saved -> {
-            Triaged before = saved.findings().triaged();
-            Map<ViolationGroup, FindingAttribution> all = new HashMap<>(before.attributions());
-            Finding.split(saved)
-                    .forEach(part -> all.computeIfPresent(
-                            part.group().withTicket(Optional.empty()),
-                            (group, old) -> answers.getOrDefault(part.manifestation(), old)));
-            return saved.withFindings(saved.findings()
-                    .withTriaged(new Triaged(all, before.seconds() + more, before.steps(), before.stage())));
-        });
+        RunSummary saved = journal.latest(List.of(key)).getFirst();
+        Map<ViolationGroup, FindingAttribution> byGroup = new HashMap<>();
+        for (Part part : Finding.split(saved)) {
+            FindingAttribution answer = answers.get(part.manifestation());
+            if (answer != null && saved.findings().attribution(part.group()).isPresent()) {
+                byGroup.put(part.group().withTicket(Optional.empty()), answer);
+            }
+        }
+        return journal.append(key, new Compared(byGroup, Objects.requireNonNullElse(unsavedSeconds.remove(key), 0.0)));
     }
 
     @Override
@@ -417,7 +412,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         }
         return Stream.concat(byKind.values().stream(), leads.forNextJob(scenario).stream())
                 .distinct()
-                .<JsonNode>map(ResultFile::toJson)
+                .<JsonNode>map(ResultLine::toJson)
                 .toList();
     }
 
