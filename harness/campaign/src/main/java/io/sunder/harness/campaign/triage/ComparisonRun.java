@@ -7,8 +7,8 @@ public interface ComparisonRun {
     /** Returns how soon it is needed. */
     Urgency urgency();
 
-    /** Returns the time that triage should have saved before it starts this comparison; zero once that has begun. */
-    Duration savingsNeeded();
+    /** Returns the time that the comparison will take at least; zero once it has begun. Triage waits for that much. */
+    Duration estimatedCost();
 
     /** Makes the run, and appends the answers that it changes to the journal. */
     void execute() throws InterruptedException;

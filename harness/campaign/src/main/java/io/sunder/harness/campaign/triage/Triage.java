@@ -21,7 +21,7 @@ import java.util.function.BiPredicate;
  * one step at a time, in this order of priority:
  *
  * <ol>
- *   <li>the {@linkplain Urgency#isPressing pressing} runs of the comparison with a reference;
+ *   <li>the {@linkplain Urgency#isHighPriority high-priority} runs of the comparison with a reference;
  *   <li>shrinking one run of each cause that has failed the job, and confirming it on real nodes;
  *   <li>the other runs of the comparison.
  * </ol>
@@ -130,14 +130,14 @@ public final class Triage {
         while (stepped) {
             Duration start = budget.elapsed();
             Duration time = Collections.min(List.of(maxFollowUp, allowance.minus(spent), budget.remaining()));
-            stepped = step(paced, time, paced ? savings(pause) : TimeBudget.UNLIMITED);
+            stepped = step(paced, time, paced ? unusedBudget(pause) : TimeBudget.UNLIMITED);
             spent = spent.plus(budget.elapsed().minus(start));
         }
         endOfLastTurn = budget.elapsed();
     }
 
     /** Takes the most important step if there is time for it, and returns whether it did. */
-    private boolean step(boolean paced, Duration followUpTime, Duration savings) throws InterruptedException {
+    private boolean step(boolean paced, Duration followUpTime, Duration unusedBudget) throws InterruptedException {
         List<ComparisonRun> runs =
                 comparison.map(ReferenceBuild.Session::review).orElse(List.of());
         BiPredicate<Duration, Double> isWithin =
@@ -145,14 +145,14 @@ public final class Triage {
         if (budget.isExhausted() || runner.isStopped() || job.isOver() || !isWithin.test(spent, SHARE)) {
             return false;
         }
-        // If a pressing run is waiting for enough unused time, no less urgent step may use that time.
-        boolean pressing = runs.stream().anyMatch(run -> run.urgency().isPressing());
-        if (!pressing && followUps.takeNext(followUpTime)) {
+        // If a high-priority run is waiting for enough unused time, no less urgent step may use that time.
+        boolean highPriority = runs.stream().anyMatch(run -> run.urgency().isHighPriority());
+        if (!highPriority && followUps.takeNext(followUpTime)) {
             return true;
         }
         Optional<ComparisonRun> next = runs.stream()
-                .filter(run -> run.urgency().isPressing() == pressing
-                        && run.savingsNeeded().compareTo(savings) <= 0)
+                .filter(run -> run.urgency().isHighPriority() == highPriority
+                        && run.estimatedCost().compareTo(unusedBudget) <= 0)
                 .filter(run -> isWithin.test(spentOn.getOrDefault(run.urgency(), Duration.ZERO), run.urgency().share))
                 .findFirst();
         if (next.isPresent()) {
@@ -165,12 +165,12 @@ public final class Triage {
 
     /**
      * Returns the time that triage was allowed to use so far, but has not used. An expensive comparison waits until
-     * this is large enough, which leaves time for cheaper ones. Near the end of the budget, time that is held back
-     * could no longer be used after the next turn, so the result is then unlimited.
+     * this covers its estimated cost, so that cheaper ones go first. The result is unlimited near the end of the job's
+     * budget, because time that triage does not use in this turn would then be lost.
      *
      * @param pause the expected time until the next turn
      */
-    private Duration savings(Duration pause) {
+    private Duration unusedBudget(Duration pause) {
         Duration left = shareOf(budget.limit(), SHARE).minus(spent);
         return left.compareTo(budget.remaining().minus(pause)) >= 0
                 ? TimeBudget.UNLIMITED

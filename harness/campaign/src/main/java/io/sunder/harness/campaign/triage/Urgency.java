@@ -26,7 +26,7 @@ public enum Urgency {
     }
 
     /** Returns whether the run comes before any shrinking, because it may decide the job's result. */
-    boolean isPressing() {
+    boolean isHighPriority() {
         return compareTo(FIRST) <= 0;
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  *
  * @param conclusive false if the run may not have reached a bug, for example because a fault had no effect
  * @param steps the number of steps of its simulation; 0 on real nodes
- * @param outageMs see {@link OutageLead#outageMs}
+ * @param outageMs see {@link LongOutage#outageMs}
  */
 record ComparedRun(long seed, boolean conclusive, long steps, List<Finding> findings, Optional<Long> outageMs) {
 
@@ -25,10 +25,10 @@ record ComparedRun(long seed, boolean conclusive, long steps, List<Finding> find
                 || (run.hasVerdict(Outcome.VALID) && run.liveness().exercised());
     }
 
-    /** Returns how many violations of an anomaly have one of some manifestations. */
-    long size(Predicate<Manifestation> counted, AnomalyKind anomaly) {
+    /** Returns how many violations of an anomaly have one of some failure modes. */
+    long size(Predicate<FailureMode> counted, AnomalyKind anomaly) {
         return findings.stream()
-                .filter(finding -> counted.test(finding.manifestation()))
+                .filter(finding -> counted.test(finding.failureMode()))
                 .mapToLong(finding -> finding.sizes().getOrDefault(anomaly, 0L))
                 .sum();
     }

@@ -173,11 +173,11 @@ final class ComparedScenario {
         return ofReference.size() >= MAX_RUNS && buildRunsNow >= MAX_RUNS_PER_JOB / 2;
     }
 
-    RateComparison rates(Predicate<Manifestation> counted, AnomalyKind anomaly) {
+    RateComparison rates(Predicate<FailureMode> counted, AnomalyKind anomaly) {
         return new RateComparison(sizes(ofBuild, counted, anomaly), sizes(ofReference, counted, anomaly));
     }
 
-    private static List<Long> sizes(List<ComparedRun> samples, Predicate<Manifestation> counted, AnomalyKind anomaly) {
+    private static List<Long> sizes(List<ComparedRun> samples, Predicate<FailureMode> counted, AnomalyKind anomaly) {
         return samples.stream()
                 .filter(ComparedRun::conclusive)
                 .map(sample -> sample.size(counted, anomaly))

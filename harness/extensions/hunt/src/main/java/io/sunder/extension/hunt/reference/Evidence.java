@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What the runs so far say about a question: those of its scenario, and those of all scenarios with its cause. */
+/** What the runs so far say about a suspect: those of its scenario, and those of all scenarios with its cause. */
 final class Evidence {
 
-    /** A new question gets this many runs before any other gets more. */
+    /** A new suspect gets this many runs before any other gets more. */
     private static final int FIRST_RUNS = 4;
 
     /** Runs in other scenarios count for a finding only after this many in its own. */
@@ -39,21 +39,21 @@ final class Evidence {
         }
     }
 
-    private final Question question;
+    private final SuspectedRegression suspect;
     private final List<ComparedScenario> scenarios;
 
     /** One for each anomaly of the finding, the most severe first. A regression may add an anomaly to an old bug. */
     private final List<Rates> rates;
 
-    /** Evaluates a question with the scenarios in which its cause was found, including its own. */
-    Evidence(Question question, List<ComparedScenario> scenarios) {
-        this.question = question;
+    /** Evaluates a suspect with the scenarios in which its cause was found, including its own. */
+    Evidence(SuspectedRegression suspect, List<ComparedScenario> scenarios) {
+        this.suspect = suspect;
         this.scenarios = scenarios;
-        Manifestation own = question.finding.manifestation();
-        this.rates = question.finding.sizes().keySet().stream()
+        FailureMode own = suspect.finding.failureMode();
+        this.rates = suspect.finding.sizes().keySet().stream()
                 .map(anomaly -> new Rates(
                         anomaly,
-                        question.scenario.rates(own::equals, anomaly),
+                        suspect.scenario.rates(own::equals, anomaly),
                         RateComparison.pooled(scenarios.stream()
                                 .map(each -> each.rates(own::isLike, anomaly))
                                 .toList())))
@@ -66,25 +66,25 @@ final class Evidence {
 
     ReferenceAnswer answer() {
         ReferenceAnswer answer = answerOfAllRuns();
-        if (answer != ReferenceAnswer.PRE_EXISTING || hits().anyMatch(run -> !question.scenario.isCached(run))) {
+        if (answer != ReferenceAnswer.PRE_EXISTING || hits().anyMatch(run -> !suspect.scenario.isCached(run))) {
             return answer;
         }
         // Cached runs alone never make a finding pre-existing. On real nodes, a repeated run may miss it by chance.
-        boolean tried = !question.scenario.replaysExactly()
-                && question.scenario.ofReference.stream()
-                        .anyMatch(run -> run.conclusive() && !question.scenario.isCached(run));
-        return question.presumedOld || tried ? ReferenceAnswer.PRESUMED : ReferenceAnswer.PENDING;
+        boolean tried = !suspect.scenario.replaysExactly()
+                && suspect.scenario.ofReference.stream()
+                        .anyMatch(run -> run.conclusive() && !suspect.scenario.isCached(run));
+        return suspect.presumedOld || tried ? ReferenceAnswer.PRESUMED : ReferenceAnswer.PENDING;
     }
 
     /** Returns the answer that the runs give if the cached ones are trusted. */
     private ReferenceAnswer answerOfAllRuns() {
-        if (question.isIdenticalOnReference()) {
+        if (suspect.isIdenticalOnReference()) {
             return ReferenceAnswer.PRE_EXISTING;
         } else if (any(RateComparison::isRegression)) {
             return ReferenceAnswer.REGRESSION;
-        } else if (question.presumedOld) {
+        } else if (suspect.presumedOld) {
             return any(RateComparison::isLikelyRegression) ? ReferenceAnswer.PENDING : ReferenceAnswer.PRE_EXISTING;
-        } else if (question.scenario.obstacle().isPresent()) {
+        } else if (suspect.scenario.obstacle().isPresent()) {
             return ReferenceAnswer.INCOMPARABLE;
         }
         return isShownByReference() && isSimilar() ? ReferenceAnswer.PRE_EXISTING : ReferenceAnswer.PENDING;
@@ -97,7 +97,7 @@ final class Evidence {
 
     /** Returns the reference's runs that have the finding. */
     private Stream<ComparedRun> hits() {
-        return question.scenario.ofReference.stream().filter(run -> question.sizeIn(run, rates.get(0).anomaly) > 0);
+        return suspect.scenario.ofReference.stream().filter(run -> suspect.sizeIn(run, rates.get(0).anomaly) > 0);
     }
 
     /**
@@ -105,7 +105,7 @@ final class Evidence {
      */
     Optional<Long> seedToRepeat() {
         return answer() == ReferenceAnswer.PENDING && answerOfAllRuns() == ReferenceAnswer.PRE_EXISTING
-                ? hits().map(ComparedRun::seed).min(Comparator.comparing(seed -> seed != question.origin.seed()))
+                ? hits().map(ComparedRun::seed).min(Comparator.comparing(seed -> seed != suspect.origin.seed()))
                 : Optional.empty();
     }
 
@@ -122,11 +122,11 @@ final class Evidence {
         return !any(RateComparison::isSuspicious) && (own.isSimilar() || likeTheOthers);
     }
 
-    /** Returns how soon the question needs another run, or empty if it needs none or can get none. */
+    /** Returns how soon the suspect needs another run, or empty if it needs none or can get none. */
     Optional<Urgency> urgency() {
         boolean likely = any(RateComparison::isLikelyRegression);
-        boolean open = answer() == ReferenceAnswer.PENDING || (question.presumedOld && isPresumptionUntested());
-        if (!open || question.scenario.obstacle().isPresent() || !question.scenario.mayRun(likely)) {
+        boolean open = answer() == ReferenceAnswer.PENDING || (suspect.presumedOld && isPresumptionUntested());
+        if (!open || suspect.scenario.obstacle().isPresent() || !suspect.scenario.mayRun(likely)) {
             return Optional.empty();
         } else if (likely) {
             return Optional.of(Urgency.LIKELY);
@@ -136,17 +136,17 @@ final class Evidence {
         boolean onlyOnBuild = rates.stream()
                 .anyMatch(
                         each -> each.own.isBuildAhead() && each.own.reference().hits() == 0);
-        boolean first = question.presumedOld
+        boolean first = suspect.presumedOld
                 ? scenarios.size() >= MANY_SCENARIOS
                         && scenarios.stream()
                                         .mapToInt(ComparedScenario::runsNow)
                                         .sum()
                                 < MIN_OWN_RUNS
-                : (!question.carried && question.scenario.runsNow() < FIRST_RUNS) || !question.isOwnSeedTried();
+                : (!suspect.carried && suspect.scenario.runsNow() < FIRST_RUNS) || !suspect.isOwnSeedTried();
         if (onlyOnBuild) {
             return Optional.of(Urgency.AHEAD);
         }
-        return Optional.of(first ? Urgency.FIRST : question.presumedOld ? Urgency.PRESUMED : Urgency.PENDING);
+        return Optional.of(first ? Urgency.FIRST : suspect.presumedOld ? Urgency.PRESUMED : Urgency.PENDING);
     }
 
     /**
@@ -165,13 +165,13 @@ final class Evidence {
                             - reference.hits() / (reference.runs() + 1.0));
             pairs = Math.min(pairs, Math.min(each.own.pairsNeeded(lead), each.pooled.pairsNeeded(lead)));
         }
-        return pairs * Math.max(1, question.steps);
+        return pairs * Math.max(1, suspect.steps);
     }
 
-    /** Returns whether the next job should continue the question. Each is continued at least once. */
+    /** Returns whether the next job should continue the suspect. Each is continued at least once. */
     boolean needsAnotherJob() {
-        return question.answer == ReferenceAnswer.PENDING
-                && (!question.carried || !question.scenario.isExhausted() || any(RateComparison::isLikelyRegression));
+        return suspect.answer == ReferenceAnswer.PENDING
+                && (!suspect.carried || !suspect.scenario.isExhausted() || any(RateComparison::isLikelyRegression));
     }
 
     /** Returns whether the build under test has had enough runs to show a frequent finding, and none has shown it. */
@@ -184,18 +184,18 @@ final class Evidence {
     /** A recognized bug gets one run on each build, and more while it is frequent on the build under test. */
     private boolean isPresumptionUntested() {
         RateComparison own = rates.get(0).own;
-        if (answer() == ReferenceAnswer.REGRESSION || question.isIdenticalOnReference() || own.isSimilar()) {
+        if (answer() == ReferenceAnswer.REGRESSION || suspect.isIdenticalOnReference() || own.isSimilar()) {
             return false;
         }
-        return !question.isOwnSeedTried()
-                || question.scenario.ofBuild.isEmpty()
+        return !suspect.isOwnSeedTried()
+                || suspect.scenario.ofBuild.isEmpty()
                 || own.isBuildAhead()
                 || (own.build().hits() == own.onBuild().size() && own.onBuild().size() <= MIN_OWN_RUNS);
     }
 
-    /** Returns whether the next run should be on the reference. Earlier jobs may have given it a lead. */
+    /** Returns whether the next run should be on the reference. Earlier jobs may have given it more. */
     boolean needsReference() {
-        ComparedScenario scenario = question.scenario;
+        ComparedScenario scenario = suspect.scenario;
         RateComparison own = rates.get(0).own;
         boolean onlyHitMissing = !isShownByReference() && own.isSimilar();
         // If the build always shows the finding and the reference never does, the reference gets more runs if they are
@@ -206,28 +206,28 @@ final class Evidence {
                         && each.own.reference().hits() == 0);
         double perBuildRun = clear && scenario.ofBuild.size() >= MIN_OWN_RUNS ? Math.sqrt(scenario.costRatio()) : 1;
         return scenario.ofReference.size() <= perBuildRun * scenario.ofBuild.size()
-                || (!question.isOwnSeedTried() && scenario.runsNow() == 0)
+                || (!suspect.isOwnSeedTried() && scenario.runsNow() == 0)
                 || onlyHitMissing;
     }
 
     FindingAttribution attribution(String referenceName) {
-        return new FindingAttribution(answer(), question.cause.name(), describe(referenceName));
+        return new FindingAttribution(answer(), suspect.cause.name(), describe(referenceName));
     }
 
     private String describe(String referenceName) {
         if (answer() == ReferenceAnswer.PRESUMED) {
-            return question.presumedOld
+            return suspect.presumedOld
                     ? referenceName + " is known to have this bug"
                     : "only earlier jobs saw it on " + referenceName;
         } else if (seedToRepeat().isPresent()) {
             return "an earlier job saw it on " + referenceName + ", but this one has not yet";
-        } else if (answer() == ReferenceAnswer.PRE_EXISTING && question.presumedOld) {
+        } else if (answer() == ReferenceAnswer.PRE_EXISTING && suspect.presumedOld) {
             return referenceName + " has this bug";
-        } else if (question.isIdenticalOnReference()) {
+        } else if (suspect.isIdenticalOnReference()) {
             return "the run is identical on " + referenceName;
-        } else if (question.scenario.obstacle().isPresent()) {
+        } else if (suspect.scenario.obstacle().isPresent()) {
             return referenceName + " cannot run the scenario: "
-                    + question.scenario.obstacle().get();
+                    + suspect.scenario.obstacle().get();
         }
         return describeRuns(referenceName);
     }

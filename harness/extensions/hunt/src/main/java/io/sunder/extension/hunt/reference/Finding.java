@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The violations of one run that have one {@link Manifestation}.
+ * The violations of one run that have one {@link FailureMode}.
  *
  * @param sizes their numbers by anomaly, at least one; the most severe first, and broken invariants last
  */
-record Finding(Manifestation manifestation, Map<AnomalyKind, Long> sizes) {
+record Finding(FailureMode failureMode, Map<AnomalyKind, Long> sizes) {
 
     Finding {
         if (sizes.isEmpty() || sizes.values().stream().anyMatch(size -> size < 0)) {
@@ -30,40 +30,40 @@ record Finding(Manifestation manifestation, Map<AnomalyKind, Long> sizes) {
         sizes = Collections.unmodifiableMap(sorted);
     }
 
-    /** The violations of a group that have one manifestation. */
-    record Part(Manifestation manifestation, ViolationGroup group) {
+    /** The violations of a group that have one failure mode. */
+    record Part(FailureMode failureMode, ViolationGroup group) {
         AnomalyKind anomaly() {
             return FindingCause.unified(group.signature().anomaly());
         }
     }
 
-    /** Splits the groups of a run by manifestation, and keeps their order. */
+    /** Splits the groups of a run by failure mode, and keeps their order. */
     static List<Part> split(RunSummary run) {
         List<ViolationGroup> groups = run.findings().groups();
         List<Part> parts = new ArrayList<>();
         for (ViolationGroup group : groups) {
-            Map<Manifestation, Map<String, Long>> split = new LinkedHashMap<>();
+            Map<FailureMode, Map<String, Long>> split = new LinkedHashMap<>();
             group.counts()
                     .forEach((partition, count) -> split.computeIfAbsent(
-                                    Manifestation.of(group, partition, groups), _ -> new HashMap<>())
+                                    FailureMode.of(group, partition, groups), _ -> new HashMap<>())
                             .put(partition, count));
-            split.forEach((manifestation, counts) -> parts.add(new Part(manifestation, group.withCounts(counts))));
+            split.forEach((failureMode, counts) -> parts.add(new Part(failureMode, group.withCounts(counts))));
         }
         return parts;
     }
 
-    /** Returns one finding for each manifestation. */
+    /** Returns one finding for each failure mode. */
     static List<Finding> of(List<Part> parts) {
-        Map<Manifestation, Map<AnomalyKind, Long>> sizes = new LinkedHashMap<>();
-        parts.forEach(part -> sizes.computeIfAbsent(part.manifestation, _ -> new HashMap<>())
+        Map<FailureMode, Map<AnomalyKind, Long>> sizes = new LinkedHashMap<>();
+        parts.forEach(part -> sizes.computeIfAbsent(part.failureMode, _ -> new HashMap<>())
                 .merge(part.anomaly(), part.group.count(), Long::sum));
         return sizes.entrySet().stream()
                 .map(each -> new Finding(each.getKey(), each.getValue()))
                 .toList();
     }
 
-    /** Returns whether this finding has the manifestation and the anomaly of a part, in any number. */
+    /** Returns whether this finding has the failure mode and the anomaly of a part, in any number. */
     boolean includes(Part part) {
-        return manifestation.equals(part.manifestation) && sizes.containsKey(part.anomaly());
+        return failureMode.equals(part.failureMode) && sizes.containsKey(part.anomaly());
     }
 }

@@ -1,8 +1,8 @@
 package io.sunder.extension.hunt.reference;
 
 import io.sunder.extension.hunt.reference.Finding.Part;
-import io.sunder.extension.hunt.reference.Questions.Run;
 import io.sunder.extension.hunt.reference.ReferenceCache.Entry;
+import io.sunder.extension.hunt.reference.SuspectedRegressions.Run;
 import io.sunder.harness.campaign.runs.FindingAttribution;
 import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.Origin;
@@ -47,8 +47,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Compares the findings in a job's journal with a reference, one run at a time, and appends the answers to the journal.
- * Each finding becomes a {@link Question}, which the {@link Evidence} of the runs so far answers. Long outages in
- * runs without findings are compared by {@link OutageLeads}.
+ * Each finding becomes a {@link SuspectedRegression}, which the {@link Evidence} of the runs so far confirms or
+ * dismisses. {@link LongOutages} compares the outages of runs without findings.
  */
 final class ReferenceComparison implements ReferenceBuild.Session {
 
@@ -58,14 +58,14 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     private final ParallelRunner runner;
     private final ResultListener listener;
     private final ReferenceCache cache;
-    private final Questions questions;
-    private final OutageLeads leads;
+    private final SuspectedRegressions suspects;
+    private final LongOutages outages;
 
-    /** The scenarios of the questions, by their fingerprints. */
+    /** The scenarios of the suspects, by their fingerprints. */
     private final Map<String, ComparedScenario> scenarios = new LinkedHashMap<>();
 
     /**
-     * The results whose questions have been added, or that an earlier invocation has decided. A result without a
+     * The results whose suspects have been added, or that an earlier invocation has decided. A result without a
      * verdict is never included, because its run is repeated.
      */
     private final Set<RunKey> reviewed = new HashSet<>();
@@ -89,8 +89,8 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         this.runner = runner;
         this.listener = listener;
         this.cache = ReferenceCache.read(reference.cacheFile(job.name()));
-        this.questions = new Questions(reference.toString());
-        this.leads = new OutageLeads(this, reference, job, journal, runner, listener);
+        this.suspects = new SuspectedRegressions(reference.toString());
+        this.outages = new LongOutages(this, reference, job, journal, runner, listener);
         Set<ReferenceAnswer> open =
                 Set.of(ReferenceAnswer.PENDING, ReferenceAnswer.PRESUMED, ReferenceAnswer.REGRESSION);
         journal.latest().stream()
@@ -114,8 +114,8 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         if (settings.isEmpty()) {
             return;
         }
-        if (OutageLead.isCandidate(earlier)) {
-            leads.add(earlier);
+        if (LongOutage.isCandidate(earlier)) {
+            outages.add(earlier);
             return;
         }
         RunFindings found = earlier.findings();
@@ -199,16 +199,16 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     @Override
     public List<ComparisonRun> review() {
         answerNewFindings();
-        leads.addFromJournal();
-        return Stream.<ComparisonRun>concat(questions.next().stream().map(Offer::new), leads.nextRuns())
+        outages.addFromJournal();
+        return Stream.<ComparisonRun>concat(suspects.next().stream().map(SuspectRun::new), outages.nextRuns())
                 .sorted(Comparator.comparing(ComparisonRun::urgency))
                 .toList();
     }
 
-    private final class Offer implements ComparisonRun {
+    private final class SuspectRun implements ComparisonRun {
         private final Run run;
 
-        Offer(Run run) {
+        SuspectRun(Run run) {
             this.run = run;
         }
 
@@ -218,16 +218,16 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         }
 
         @Override
-        public Duration savingsNeeded() {
-            return run.question().savingsNeeded();
+        public Duration estimatedCost() {
+            return run.suspect().estimatedCost();
         }
 
         @Override
         public void execute() throws InterruptedException {
-            Question question = run.question();
-            listener.triaging("comparing " + question.cause + ": "
-                    + questions.evidence(question).describeRuns(reference.toString()));
-            sample(new Sample(question.scenario, question.key, question.origin, run.onReference(), run.seed()));
+            SuspectedRegression suspect = run.suspect();
+            listener.triaging("comparing " + suspect.cause + ": "
+                    + suspects.evidence(suspect).describeRuns(reference.toString()));
+            sample(new Sample(suspect.scenario, suspect.key, suspect.origin, run.onReference(), run.seed()));
         }
     }
 
@@ -237,10 +237,10 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 ask(result, false);
             }
         }
-        publish(questions.answer());
+        publish(suspects.answer());
     }
 
-    /** Adds a question for each finding of a result that has a first answer. */
+    /** Adds a suspect for each finding of a result that has a first answer. */
     private void ask(RunSummary result, boolean carried) {
         reviewed.add(result.key());
         // What the scenario expects or a baseline accepts is not compared, and must not vouch for the rest.
@@ -249,13 +249,13 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 .toList();
         Optional<RunSettings> settings =
                 compared.isEmpty() ? Optional.empty() : result.origin().flatMap(job::recreate);
-        if (settings.isEmpty() || OutageLeads.isDemonstration(result, settings.get())) {
+        if (settings.isEmpty() || LongOutages.isDemonstration(result, settings.get())) {
             return;
         }
         ComparedScenario scenario = scenario(result.origin().orElseThrow(), settings.get());
         for (Finding finding : Finding.of(compared)) {
             List<ViolationGroup> groups = compared.stream()
-                    .filter(part -> part.manifestation().equals(finding.manifestation()))
+                    .filter(part -> part.failureMode().equals(finding.failureMode()))
                     .map(Part::group)
                     .toList();
             FindingAttribution saved =
@@ -263,8 +263,8 @@ final class ReferenceComparison implements ReferenceBuild.Session {
             // Once runs have cast doubt on a recognized bug, only further runs can accept it again.
             boolean presumedOld = saved.kind() != ReferenceAnswer.PENDING
                     && groups.stream().allMatch(group -> reference.hasBugOf(group, result));
-            questions.add(
-                    new Question(
+            suspects.add(
+                    new SuspectedRegression(
                             result, scenario, FindingCause.of(groups.get(0), result), finding, presumedOld, carried),
                     saved);
         }
@@ -304,15 +304,15 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                             ComparedRun.isConclusive(result),
                             steps(result),
                             Finding.of(Finding.split(result)),
-                            OutageLead.outageMs(result)),
+                            LongOutage.outageMs(result)),
                     result.seconds());
         } else {
             scenario.addError(run.onReference(), result.message());
         }
-        if (run.onReference() || !keepIfNews(result, run)) {
+        if (run.onReference() || !keepIfNewFinding(result, run)) {
             result.deleteRun();
         }
-        publish(questions.answer());
+        publish(suspects.answer());
         saveCache();
     }
 
@@ -320,27 +320,27 @@ final class ReferenceComparison implements ReferenceBuild.Session {
      * Adds a run of the build under test to the journal, and returns true, if it has a finding for which the job has no
      * run in this scenario yet.
      */
-    boolean keepIfNews(RunSummary sample, Sample run) {
+    boolean keepIfNewFinding(RunSummary sample, Sample run) {
         ComparedScenario scenario = run.scenario();
         RunSummary prepared = prepare(sample.with(new Unplanned()).against(job.baseline()));
-        boolean news = Finding.split(prepared).stream()
+        boolean isNew = Finding.split(prepared).stream()
                 .filter(part -> prepared.findings().is(ReferenceAnswer.PENDING, part.group()))
-                .anyMatch(part -> questions.stream()
+                .anyMatch(part -> suspects.stream()
                         .noneMatch(
                                 asked -> asked.scenario == scenario && asked.hasRun && asked.finding.includes(part)));
-        // What the settings allow is not compared, so it is news unless it has failed the job already.
-        news |= prepared.hasCertainlyFailed()
+        // What the settings allow is not compared, so it is new unless it has failed the job already.
+        isNew |= prepared.hasCertainlyFailed()
                 && journal.latest().stream()
                         .filter(RunSummary::hasCertainlyFailed)
                         .noneMatch(saved -> FindingCause.allOf(saved).containsAll(FindingCause.allOf(prepared)));
-        if (news) {
+        if (isNew) {
             RunSummary added = addUntimed(prepared.with(
                     new Enqueued(run.origin().withSeed(run.seed())),
                     new Remark("found while comparing " + run.key() + " with " + reference)));
             ask(added, false);
             listener.compared(added);
         }
-        return news;
+        return isNew;
     }
 
     private void publish(Set<RunKey> changed) {
@@ -349,14 +349,14 @@ final class ReferenceComparison implements ReferenceBuild.Session {
 
     /** Appends the answers and the evidence so far to a result in the journal. */
     private RunSummary update(RunKey key) {
-        Map<Manifestation, FindingAttribution> answers = new HashMap<>();
-        questions.stream()
-                .filter(question -> question.key.equals(key))
-                .forEach(question -> answers.put(question.finding.manifestation(), questions.attribution(question)));
+        Map<FailureMode, FindingAttribution> answers = new HashMap<>();
+        suspects.stream()
+                .filter(suspect -> suspect.key.equals(key))
+                .forEach(suspect -> answers.put(suspect.finding.failureMode(), suspects.attribution(suspect)));
         RunSummary saved = journal.latest(List.of(key)).getFirst();
         Map<ViolationGroup, FindingAttribution> byGroup = new HashMap<>();
         for (Part part : Finding.split(saved)) {
-            FindingAttribution answer = answers.get(part.manifestation());
+            FindingAttribution answer = answers.get(part.failureMode());
             if (answer != null && saved.findings().attribution(part.group()).isPresent()) {
                 byGroup.put(part.group().withTicket(Optional.empty()), answer);
             }
@@ -367,10 +367,10 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     @Override
     public void save() {
         answerNewFindings();
-        Stream.concat(questions.stream().map(question -> question.key), leads.keysInJournal())
+        Stream.concat(suspects.stream().map(suspect -> suspect.key), outages.keysInJournal())
                 .distinct()
                 .forEach(this::update);
-        leads.markUnfinished();
+        outages.markUnfinished();
         saveCache();
     }
 
@@ -391,39 +391,39 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     }
 
     /**
-     * Returns one result for each kind of finding of a scenario that its runs have shown to be a regression, or that is
-     * pending unless the next job could add little. The next job may not come across a rare regression by itself.
+     * Returns the results of a scenario that the next job should take up, because it may not come across them by
+     * itself: one for each kind of regression, and one for each kind of pending finding that more runs could decide.
      */
     private List<JsonNode> pending(ComparedScenario scenario) {
-        Map<Map.Entry<Manifestation, Set<AnomalyKind>>, RunSummary> byKind = new LinkedHashMap<>();
-        for (Question question :
-                questions.stream().filter(each -> each.scenario == scenario).toList()) {
-            RunSummary result = journal.latest(List.of(question.key)).get(0);
-            boolean continued = result.isPending() && needsAnotherJob(question, result);
-            if (continued || (question.answer == ReferenceAnswer.REGRESSION && !scenario.ofReference.isEmpty())) {
+        Map<Map.Entry<FailureMode, Set<AnomalyKind>>, RunSummary> byKind = new LinkedHashMap<>();
+        for (SuspectedRegression suspect :
+                suspects.stream().filter(each -> each.scenario == scenario).toList()) {
+            RunSummary result = journal.latest(List.of(suspect.key)).get(0);
+            boolean continued = result.isPending() && needsAnotherJob(suspect, result);
+            if (continued || (suspect.answer == ReferenceAnswer.REGRESSION && !scenario.ofReference.isEmpty())) {
                 byKind.putIfAbsent(
                         Map.entry(
-                                question.finding.manifestation(),
-                                question.finding.sizes().keySet()),
+                                suspect.finding.failureMode(),
+                                suspect.finding.sizes().keySet()),
                         continued && result.hasPendingLoss()
-                                ? earlierRegressions.getOrDefault(question.key, result)
+                                ? earlierRegressions.getOrDefault(suspect.key, result)
                                 : result);
             }
         }
-        return Stream.concat(byKind.values().stream(), leads.forNextJob(scenario).stream())
+        return Stream.concat(byKind.values().stream(), outages.forNextJob(scenario).stream())
                 .distinct()
                 .<JsonNode>map(ResultLine::toJson)
                 .toList();
     }
 
     /**
-     * Returns whether the next job should continue a question of a pending result. No number of runs on the reference
+     * Returns whether the next job should continue to compare a pending finding. No number of runs on the reference
      * accepts a loss. It ends only if it was a regression, and so frequent, and the changed build no longer shows it.
      */
-    private boolean needsAnotherJob(Question question, RunSummary result) {
-        Evidence evidence = questions.evidence(question);
-        return (result.hasPendingLoss() && question.answer == ReferenceAnswer.PENDING)
-                ? !(earlierRegressions.containsKey(question.key) && evidence.isAbsentFromBuild())
+    private boolean needsAnotherJob(SuspectedRegression suspect, RunSummary result) {
+        Evidence evidence = suspects.evidence(suspect);
+        return (result.hasPendingLoss() && suspect.answer == ReferenceAnswer.PENDING)
+                ? !(earlierRegressions.containsKey(suspect.key) && evidence.isAbsentFromBuild())
                 : evidence.needsAnotherJob();
     }
 }

@@ -8,8 +8,8 @@ import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.time.Duration;
 
-/** Whether the build under test has introduced one finding of one result. Not thread-safe. */
-final class Question {
+/** One finding of one result, which the build under test may have introduced. Not thread-safe. */
+final class SuspectedRegression {
 
     /** A regression needs about this many runs even if it shows every time. */
     private static final int RUNS_OF_A_PROOF = 12;
@@ -44,7 +44,7 @@ final class Question {
 
     ReferenceAnswer answer;
 
-    Question(
+    SuspectedRegression(
             RunSummary result,
             ComparedScenario scenario,
             FindingCause cause,
@@ -66,19 +66,19 @@ final class Question {
 
     /** Returns how many violations of an anomaly a run has where this finding is. */
     long sizeIn(ComparedRun run, AnomalyKind anomaly) {
-        return run.size(finding.manifestation()::equals, anomaly);
+        return run.size(finding.failureMode()::equals, anomaly);
     }
 
     /** Returns the time of the runs that its answer needs at least, or zero if its scenario has had one. */
-    Duration savingsNeeded() {
+    Duration estimatedCost() {
         int runs = presumedOld ? RUNS_OF_A_PROBE : RUNS_OF_A_PROOF;
         return scenario.runsNow() > 0 ? Duration.ZERO : Duration.ofMillis(Math.round(runs * seconds * 1_000));
     }
 
     /** Returns whether both findings come from one run, or are the same symptom in two runs of one scenario. */
-    boolean sharesItsProofWith(Question other) {
+    boolean sharesItsProofWith(SuspectedRegression other) {
         return key.equals(other.key)
-                || (scenario == other.scenario && finding.manifestation().equals(other.finding.manifestation()));
+                || (scenario == other.scenario && finding.failureMode().equals(other.finding.failureMode()));
     }
 
     boolean isOwnSeedTried() {

@@ -20,11 +20,11 @@ import java.util.Optional;
  * length, so a long outage fails nothing until the runs prove that. The reference then supplies the scenario's
  * {@code max-unavailable}, and a run that exceeds it is the finding. Not thread-safe.
  */
-final class OutageLead {
-    /** An outage is a lead if it is this many times as long as the scenario's {@code unavailable-limit}. */
+final class LongOutage {
+    /** An outage is long if it is this many times as long as the scenario's {@code unavailable-limit}. */
     private static final int MIN_RATIO = 5;
 
-    /** A lead gets this many runs on the build, and this many more for each of them that has a long outage. */
+    /** An outage gets this many runs on the build, and this many more for each of them that repeats it. */
     private static final int RUNS_PER_HIT = 3;
 
     /** The run that had the outage. */
@@ -40,20 +40,20 @@ final class OutageLead {
      */
     private int demonstrations;
 
-    OutageLead(RunSummary result, ComparedScenario scenario, Limits limits) {
+    LongOutage(RunSummary result, ComparedScenario scenario, Limits limits) {
         this.result = result;
         this.origin = result.origin().orElseThrow();
         this.scenario = scenario;
         this.floorMs = Math.max(1, limits.unavailable().toMillis());
     }
 
-    /** Returns whether a run may be a lead, as far as that can be told without its scenario. */
+    /** Returns whether a run may have a long outage, as far as that can be told without its scenario. */
     static boolean isCandidate(RunSummary result) {
         return result.violations().isEmpty() && outageMs(result).orElse(0L) > 0;
     }
 
-    /** Returns whether a candidate is a lead. A scenario with a limit has said itself which outages are acceptable. */
-    static boolean isLead(RunSummary candidate, Limits limits) {
+    /** Returns whether a candidate's outage is long. A scenario with a limit says itself which are acceptable. */
+    static boolean isLong(RunSummary candidate, Limits limits) {
         return limits.maxUnavailable().isEmpty()
                 && candidate.liveness().unavailableMs()
                         > MIN_RATIO * limits.unavailable().toMillis();
@@ -104,7 +104,7 @@ final class OutageLead {
         return lengths().isLikelyRegression() && (isProven() || !scenario.isExhausted());
     }
 
-    /** Returns whether the runs so far have not dismissed the lead. */
+    /** Returns whether the runs so far have not dismissed the outage. */
     boolean isOpen() {
         return result.liveness().unavailableMs() > limitMs()
                 && scenario.ofBuild.size() < RUNS_PER_HIT * (hits().size() + 1);
@@ -116,7 +116,7 @@ final class OutageLead {
     }
 
     /**
-     * Returns how soon the lead needs another run, or empty if it is dropped or can get none.
+     * Returns how soon the outage needs another run, or empty if it is dropped or can get none.
      *
      * @param commonMs an outage up to this length is probably ordinary
      */
@@ -136,7 +136,7 @@ final class OutageLead {
         return Optional.of(common ? Urgency.COMMON_OUTAGE : Urgency.PENDING);
     }
 
-    /** Most leads end with the reference's first run. It gets more only once the build has repeated the outage. */
+    /** The reference's first run dismisses most outages. It gets more only once the build has repeated one. */
     boolean needsReference() {
         return scenario.ofReference.isEmpty()
                 || (!hits().isEmpty() && scenario.ofReference.size() < scenario.ofBuild.size());
@@ -149,7 +149,7 @@ final class OutageLead {
         return scenario.nextSeed(needsReference() ? scenario.ofReference : scenario.ofBuild);
     }
 
-    /** Returns the settings of a run that should show a proven lead as a violation, and counts that attempt. */
+    /** Returns the settings of a run that should show a proven outage as a violation, and counts that attempt. */
     RunSettings nextDemonstration() {
         List<Long> seeds = hits();
         RunSettings settings = scenario.withSeed(seeds.get(demonstrations++ % seeds.size()));

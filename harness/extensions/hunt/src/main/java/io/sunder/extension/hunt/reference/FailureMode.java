@@ -17,19 +17,19 @@ import java.util.List;
  * @param topic the topic, or the role of a node
  * @param onlyRequired whether only the requirements forbid the violations
  */
-record Manifestation(String origin, List<String> error, String topic, boolean onlyRequired) {
+record FailureMode(String origin, List<String> error, String topic, boolean onlyRequired) {
 
     /**
-     * Returns the manifestation of the violations of a group in one of its partitions.
+     * Returns the failure mode of the violations of a group in one of its partitions.
      *
      * @param all the groups of its run, in their order
      */
-    static Manifestation of(ViolationGroup group, String partition, List<ViolationGroup> all) {
+    static FailureMode of(ViolationGroup group, String partition, List<ViolationGroup> all) {
         List<ViolationGroup> inPartition = all.stream()
                 .filter(other -> other.counts().containsKey(partition))
                 .toList();
         Signature origin = FindingCause.origin(group, inPartition);
-        return new Manifestation(
+        return new FailureMode(
                 FindingCause.nameOf(origin),
                 origin.error()
                         .filter(any -> origin.bugs().isEmpty())
@@ -40,7 +40,7 @@ record Manifestation(String origin, List<String> error, String topic, boolean on
     }
 
     /** Returns whether another differs at most in its topic, and in the details of its error. */
-    boolean isLike(Manifestation other) {
+    boolean isLike(FailureMode other) {
         return origin.equals(other.origin) && onlyRequired == other.onlyRequired;
     }
 }

@@ -36,13 +36,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The part of a {@link ReferenceComparison} that looks for longer outages. It keeps one {@link OutageLead} for each
+ * The part of a {@link ReferenceComparison} that looks for longer outages. It keeps one {@link LongOutage} for each
  * scenario with a long outage, offers the runs that these need, and records their conclusions in the journal. Not
  * thread-safe.
  */
-final class OutageLeads {
-    private static final Comparator<OutageLead> BY_LENGTH =
-            Comparator.comparingLong(lead -> lead.result.liveness().unavailableMs());
+final class LongOutages {
+    private static final Comparator<LongOutage> BY_LENGTH =
+            Comparator.comparingLong(outage -> outage.result.liveness().unavailableMs());
 
     private final ReferenceComparison comparison;
     private final Reference reference;
@@ -52,12 +52,12 @@ final class OutageLeads {
     private final ResultListener listener;
 
     /** The longest outage of each scenario that has a long one. */
-    private final Map<ComparedScenario, OutageLead> leads = new LinkedHashMap<>();
+    private final Map<ComparedScenario, LongOutage> outages = new LinkedHashMap<>();
 
     /** The results in the journal whose outages have been considered. */
     private final Set<RunKey> measured = new HashSet<>();
 
-    OutageLeads(
+    LongOutages(
             ReferenceComparison comparison,
             Reference reference,
             TriagedJob job,
@@ -75,101 +75,101 @@ final class OutageLeads {
     /** Considers the outages of the results that the journal has gained since the last call. */
     void addFromJournal() {
         journal.latest().stream()
-                .filter(result -> OutageLead.isCandidate(result) && measured.add(result.key()))
+                .filter(result -> LongOutage.isCandidate(result) && measured.add(result.key()))
                 .forEach(this::add);
     }
 
-    /** Makes a result the lead of its scenario, if its outage is long enough and the longest so far. */
+    /** Notes the outage of a result, if it is long, and the longest of its scenario so far. */
     void add(RunSummary result) {
         Optional<RunSettings> settings = result.origin().flatMap(job::recreate);
         if (settings.isPresent()
-                && OutageLead.isLead(result, settings.get().scenario().limits())) {
+                && LongOutage.isLong(result, settings.get().scenario().limits())) {
             ComparedScenario scenario = comparison.scenario(result.origin().orElseThrow(), settings.get());
-            leads.merge(
+            outages.merge(
                     scenario,
-                    new OutageLead(result, scenario, settings.get().scenario().limits()),
+                    new LongOutage(result, scenario, settings.get().scenario().limits()),
                     BinaryOperator.maxBy(BY_LENGTH));
         }
     }
 
-    /** Returns the next run of each open lead, the longest outage first. */
+    /** Returns the next run for each open outage, the longest first. */
     Stream<ComparisonRun> nextRuns() {
         long commonMs = job.isSample() ? commonMs() : 0;
-        return openLeads()
-                .flatMap(lead -> lead.urgency(commonMs).map(urgency -> new LeadOffer(lead, urgency)).stream());
+        return openOutages()
+                .flatMap(outage -> outage.urgency(commonMs).map(urgency -> new OutageRun(outage, urgency)).stream());
     }
 
     /**
      * Returns the length up to which an outage is probably an ordinary failover: the reference has had one as long, and
-     * it is at most twice the median lead. One very long outage of the reference thus does not make all others
-     * ordinary.
+     * it is at most twice the median of the long ones. One very long outage of the reference thus does not make all
+     * others ordinary.
      */
     private long commonMs() {
-        long medianMs = leads.values().stream()
+        long medianMs = outages.values().stream()
                 .sorted(BY_LENGTH)
-                .skip(leads.size() / 2)
+                .skip(outages.size() / 2)
                 .findFirst()
-                .map(lead -> lead.result.liveness().unavailableMs())
+                .map(outage -> outage.result.liveness().unavailableMs())
                 .orElse(0L);
         long longestMs =
-                leads.values().stream().map(OutageLead::longestOnReferenceMs).reduce(0L, Math::max);
+                outages.values().stream().map(LongOutage::longestOnReferenceMs).reduce(0L, Math::max);
         return Math.min(longestMs, 2 * medianMs);
     }
 
-    /** Returns the keys of the leads that were found in the journal, rather than in the cache of an earlier job. */
+    /** Returns the keys of the results that come from the journal, rather than from the cache of an earlier job. */
     Stream<RunKey> keysInJournal() {
-        return leads.values().stream().map(lead -> lead.result.key()).filter(measured::contains);
+        return outages.values().stream().map(outage -> outage.result.key()).filter(measured::contains);
     }
 
-    /** Returns the result with the lead of a scenario, if the next job should continue to compare it. */
+    /** Returns the result with the long outage of a scenario, if the next job should continue to compare it. */
     Optional<RunSummary> forNextJob(ComparedScenario scenario) {
-        return Optional.ofNullable(leads.get(scenario))
-                .filter(OutageLead::needsAnotherJob)
+        return Optional.ofNullable(outages.get(scenario))
+                .filter(LongOutage::needsAnotherJob)
                 .map(open -> open.result);
     }
 
     /**
      * Keeps the job from passing while an outage is probably a regression, but no run has shown it as a violation. A
-     * job that is not a sample must also have compared each of its leads to the end.
+     * job that is not a sample must also have compared each of its long outages to the end.
      */
     void markUnfinished() {
-        List<OutageLead> open = openLeads().toList();
-        for (OutageLead lead : leads.values()) {
+        List<LongOutage> open = openOutages().toList();
+        for (LongOutage outage : outages.values()) {
             Optional<String> gap = Optional.empty();
-            if (open.contains(lead) && lead.needsAnotherJob()) {
+            if (open.contains(outage) && outage.needsAnotherJob()) {
                 gap = Optional.of("its outage is probably much longer than on " + reference
                         + ", but the comparison is unfinished");
-            } else if (open.contains(lead) && lead.isOpen() && !job.isSample()) {
+            } else if (open.contains(outage) && outage.isOpen() && !job.isSample()) {
                 gap = Optional.of("its outage "
-                        + lead.scenario
+                        + outage.scenario
                                 .obstacle()
                                 .map(why ->
                                         "cannot be compared with " + reference + " (" + why + "); set max-unavailable")
                                 .orElse("may be longer than on " + reference + ", but the comparison is unfinished"));
             }
-            mark(lead, gap);
+            mark(outage, gap);
         }
     }
 
     /**
-     * Returns whether a result has exceeded a {@code max-unavailable} that a lead has added to its scenario. The lead
-     * has already compared that outage with the reference.
+     * Returns whether a result has exceeded a {@code max-unavailable} that this class has added to its scenario. That
+     * outage has already been compared with the reference.
      */
     static boolean isDemonstration(RunSummary result, RunSettings settings) {
         return settings.scenario().limits().maxUnavailable().isEmpty()
-                && result.findings().groups().stream().anyMatch(OutageLeads::isOutage);
+                && result.findings().groups().stream().anyMatch(LongOutages::isOutage);
     }
 
-    /** Returns the leads whose {@link Origin#work} has no outage that is a regression yet. One is enough to fail it. */
-    private Stream<OutageLead> openLeads() {
+    /** Returns those whose {@link Origin#work} has no outage that is a regression yet. One is enough to fail it. */
+    private Stream<LongOutage> openOutages() {
         Set<String> failed = journal.latest().stream()
                 .filter(result -> result.findings().groups().stream()
                         .anyMatch(group -> isOutage(group) && result.findings().is(ReferenceAnswer.REGRESSION, group)))
                 .flatMap(result -> result.origin().stream())
                 .map(Origin::work)
                 .collect(Collectors.toSet());
-        return leads.values().stream()
-                .filter(lead -> !failed.contains(lead.origin.work()))
+        return outages.values().stream()
+                .filter(outage -> !failed.contains(outage.origin.work()))
                 .sorted(BY_LENGTH.reversed());
     }
 
@@ -177,45 +177,47 @@ final class OutageLeads {
         return group.signature().anomaly() == AnomalyKind.UNAVAILABLE;
     }
 
-    /** Replaces the gap about its outage in the result of a lead. */
-    private void mark(OutageLead lead, Optional<String> gap) {
+    /** Records whether the comparison of an outage keeps its result from passing. */
+    private void mark(LongOutage outage, Optional<String> gap) {
         Optional<RunSummary> saved = journal.latest().stream()
-                .filter(result -> result.origin().equals(Optional.of(lead.origin)))
+                .filter(result -> result.origin().equals(Optional.of(outage.origin)))
                 .findFirst();
         if (saved.isPresent()) {
             journal.append(saved.get().key(), new OutageCompared(gap));
         } else if (gap.isPresent()) {
-            comparison.addUntimed(lead.result.movedTo("").with(new Unplanned(), new OutageCompared(gap)));
+            comparison.addUntimed(outage.result.movedTo("").with(new Unplanned(), new OutageCompared(gap)));
         }
     }
 
-    /** Adds a run that has exceeded the limit of a proven lead to the journal, as a regression. */
-    private void addDemonstration(OutageLead lead, RunSummary run) {
+    /** Adds a run that has exceeded the limit of a proven outage to the journal, as a regression. */
+    private void addDemonstration(LongOutage outage, RunSummary run) {
         RunSummary result = run.with(new Unplanned()).against(job.baseline());
         Map<ViolationGroup, FindingAttribution> answers = result.findings().groups().stream()
-                .filter(OutageLeads::isOutage)
+                .filter(LongOutages::isOutage)
                 .collect(Collectors.toMap(
-                        group -> group.withTicket(Optional.empty()), group -> lead.attribution(reference.toString())));
+                        group -> group.withTicket(Optional.empty()),
+                        group -> outage.attribution(reference.toString())));
         long seed = run.key().seed();
         if (answers.isEmpty()) {
-            if (!comparison.keepIfNews(run, new Sample(lead.scenario, lead.result.key(), lead.origin, false, seed))) {
+            if (!comparison.keepIfNewFinding(
+                    run, new Sample(outage.scenario, outage.result.key(), outage.origin, false, seed))) {
                 run.deleteRun();
             }
             return;
         }
         listener.compared(comparison.add(result.with(
-                new Enqueued(lead.origin.withSeed(seed)),
+                new Enqueued(outage.origin.withSeed(seed)),
                 new Simulated(ReferenceComparison.steps(run)),
                 new Compared(answers, 0),
                 new Remark("its max-unavailable is three times the longest outage on " + reference))));
     }
 
-    private final class LeadOffer implements ComparisonRun {
-        private final OutageLead lead;
+    private final class OutageRun implements ComparisonRun {
+        private final LongOutage outage;
         private final Urgency urgency;
 
-        LeadOffer(OutageLead lead, Urgency urgency) {
-            this.lead = lead;
+        OutageRun(LongOutage outage, Urgency urgency) {
+            this.outage = outage;
             this.urgency = urgency;
         }
 
@@ -225,24 +227,28 @@ final class OutageLeads {
         }
 
         @Override
-        public Duration savingsNeeded() {
+        public Duration estimatedCost() {
             return Duration.ZERO;
         }
 
         /**
-         * Executes the next run of the lead. If the lead is then proven, this also executes the run that should show
+         * Executes the next run for the outage. If that proves it, this also executes the run that should show
          * the outage as a violation, so that the job's budget cannot end between the two.
          */
         @Override
         public void execute() throws InterruptedException {
-            listener.triaging("comparing outages: " + lead.describe(reference.toString()));
-            if (!lead.isProven()) {
+            listener.triaging("comparing outages: " + outage.describe(reference.toString()));
+            if (!outage.isProven()) {
                 comparison.sample(new Sample(
-                        lead.scenario, lead.result.key(), lead.origin, lead.needsReference(), lead.nextSeed()));
+                        outage.scenario,
+                        outage.result.key(),
+                        outage.origin,
+                        outage.needsReference(),
+                        outage.nextSeed()));
             }
-            if (lead.isProven()) {
-                runner.sample(PlannedRun.of(lead.nextDemonstration()).withFollowUp(FollowUp.REPORT))
-                        .ifPresent(result -> addDemonstration(lead, result));
+            if (outage.isProven()) {
+                runner.sample(PlannedRun.of(outage.nextDemonstration()).withFollowUp(FollowUp.REPORT))
+                        .ifPresent(result -> addDemonstration(outage, result));
             }
         }
     }
