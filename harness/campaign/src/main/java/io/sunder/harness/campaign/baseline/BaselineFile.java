@@ -37,8 +37,9 @@ public final class BaselineFile {
     private static final StoredFormat FORMAT = new StoredFormat("sunder-baseline", 1);
     private static final String HEADING = """
             # Known findings: Sunder lists them, but they do not fail a job. Add one with 'sunder baseline add RUN --ticket ID'.
+            %s: %s
             findings:
-            """;
+            """.formatted(StoredFormat.FIELD, FORMAT);
     private static final Pattern FIRST_ITEM = Pattern.compile("(?m)^( *)- ");
 
     private BaselineFile() {}
