@@ -66,7 +66,7 @@ public final class StandardOutput extends FilterOutputStream {
 
     /** Returns the encoding of the terminal or, if that is unknown, of the locale. */
     private static Charset encoding() {
-        return Stream.of("stdout.encoding", "sun.stdout.encoding", "native.encoding")
+        return Stream.of("stdout.encoding", "native.encoding")
                 .flatMap(name -> Optional.ofNullable(System.getProperty(name)).stream())
                 .filter(Charset::isSupported)
                 .findFirst()

@@ -6,7 +6,6 @@ import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.runtime.container.ImageBuilder.ContextEntry;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
-import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +30,7 @@ final class JavaRuntime {
     private static final String MODULES = "java.base,java.logging,java.management,java.management.rmi,java.naming,"
             + "java.net.http,java.rmi,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.management,"
             + "jdk.management.agent,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.security.jgss,jdk.unsupported,jdk.zipfs,"
-            + "java.compiler,java.desktop,java.instrument,java.scripting,jdk.crypto.ec,jdk.httpserver";
+            + "java.compiler,java.desktop,java.instrument,java.scripting,jdk.httpserver";
 
     private static final List<Path> TOOLS = Stream.of("sh", "cat", "mv", "rm", "head", "chmod")
             .map(JavaRuntime::tool)
@@ -120,19 +118,12 @@ final class JavaRuntime {
                     jlink + " does not exist; run Sunder with a complete JDK, or build on an image that"
                             + " has Java: sunder setup images --base IMAGE");
         }
-        List<String> command = new ArrayList<>(List.of(jlink.toString(), "--add-modules", modules()));
+        List<String> command = new ArrayList<>(List.of(jlink.toString(), "--add-modules", MODULES));
         command.addAll(List.of("--no-header-files", "--no-man-pages", "--output", target.toString()));
         CommandOutput output = CommandOutput.of(command);
         if (output.status() != 0) {
             throw new ClusterException("jlink failed: " + output.text());
         }
-    }
-
-    /** Returns the listed modules that this JVM has. Newer JDKs have merged some of them. */
-    private static String modules() {
-        return Stream.of(MODULES.split(",", -1))
-                .filter(name -> ModuleFinder.ofSystem().find(name).isPresent())
-                .collect(Collectors.joining(","));
     }
 
     /** Returns the libraries that are loaded at run time, from the directories of the given ones. */
