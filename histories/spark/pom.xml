@@ -43,6 +43,31 @@
     </dependency>
   </dependencies>
 
+  <profiles>
+    <profile>
+      <id>extensions</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../../harness/extensions/pom.xml</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <!-- Only its checker is used, as a service. That needs nothing but sunder-histories. -->
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-applications</artifactId>
+          <scope>runtime</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+
   <build>
     <plugins>
       <plugin>
@@ -75,6 +100,13 @@
               <includes>
                 <include>**</include>
               </includes>
+            </filter>
+            <!-- The minimizer keeps the provider of a service that is in use, and the classes that it needs. -->
+            <filter>
+              <artifact>io.sunder:sunder-applications</artifact>
+              <excludes>
+                <exclude>META-INF/services/io.sunder.harness.*</exclude>
+              </excludes>
             </filter>
           </filters>
           <!-- Spark's own Jackson comes first on the class path, and may be too old for ours. -->

@@ -81,6 +81,27 @@ class ModuleDirectionsTest {
                 .check(OURS);
     }
 
+    /** The Spark job has this checker without the harness and without a Kafka client. */
+    @Test
+    void theCheckerOfApplicationsUsesOnlyHistories() {
+        String check = "io.sunder.extension.application.check";
+        String event = "io.sunder.extension.application.event";
+        classes()
+                .that()
+                .resideInAnyPackage(check, event)
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        check,
+                        event,
+                        "io.sunder.histories..",
+                        "java..",
+                        "..jackson..",
+                        "..fastutil..",
+                        "org.jspecify..")
+                .check(OURS);
+    }
+
     /** JUnit tests and simulation workers load extensions without the command line. */
     @Test
     void onlyCommandsUseTheCommandLine() {

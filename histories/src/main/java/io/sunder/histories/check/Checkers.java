@@ -26,11 +26,12 @@ import io.sunder.histories.check.anomaly.Processing;
 import io.sunder.histories.check.anomaly.RevokedReads;
 import io.sunder.histories.check.anomaly.SendOrder;
 import io.sunder.histories.check.anomaly.UnstableEndOffsets;
-import io.sunder.histories.check.application.ApplicationCheck;
 import io.sunder.histories.check.client.FatalErrors;
 import io.sunder.histories.check.cluster.ClusterHealth;
 import io.sunder.histories.check.external.ExternalWrites;
+import io.sunder.histories.check.external.RiskySettings;
 import io.sunder.histories.check.finding.AnomalyLocations;
+import io.sunder.histories.check.finding.ApplicationChecker;
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.Checker;
@@ -154,7 +155,7 @@ final class Checkers {
             entry("the errors of clients", FatalErrors::check, AVAILABILITY),
             entry("the latency of sends", LatencyLimits::check, AVAILABILITY),
             entry("the offered load", OfferedLoad::check, AVAILABILITY),
-            entry("the application", ApplicationCheck::check, NO_DUPLICATES, ORDER, PROCESSING));
+            entry("the application", Checkers::checkOwnPrograms, NO_DUPLICATES, ORDER, PROCESSING));
 
     /** The key of the transactions' result, which follows the names of all partitions. */
     private static final String TRANSACTIONS = String.valueOf(Character.MAX_VALUE);
@@ -262,8 +263,7 @@ final class Checkers {
         entry("the witness of the workload", witness::check, Guarantee.values()).run(run, "", report);
         entry("replication invariants", invariants::check, REPLICATION).run(run, "", report);
         // The operations in an application's history are Sunder's own: its input, and its queries.
-        boolean application =
-                history.header().flatMap(HistoryHeader::application).isPresent();
+        boolean application = hasApplication(history);
         if (!application) {
             requireInAllTopics(partitions, report);
         }
@@ -292,6 +292,19 @@ final class Checkers {
                                 required, "the topic " + topic, "no operation on it could have failed"));
             }
         }
+    }
+
+    /** The checker of an application also reports its risky settings. */
+    private static void checkOwnPrograms(RunEvidence run, Report report) {
+        if (hasApplication(run.history())) {
+            ApplicationChecker.installed().check(run, report);
+        } else {
+            RiskySettings.check(run, report);
+        }
+    }
+
+    private static boolean hasApplication(HistoryIndex history) {
+        return history.header().flatMap(HistoryHeader::application).isPresent();
     }
 
     /** Returns the trace as the checkers have seen it. */

@@ -2,7 +2,7 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
-import io.sunder.histories.history.event.ApplicationEvent;
+import io.sunder.histories.history.event.ApplicationObservation;
 import io.sunder.histories.history.event.ClientError;
 import io.sunder.histories.history.event.ContractEvent;
 import io.sunder.histories.history.event.FaultEvent;
@@ -53,10 +53,8 @@ final class ClusterTrace implements HistoryVisitor {
     public void observed(Event event) {
         ObserverEvent value = event.observed();
         // Results, reads and writes are too many for a timeline, so it has only those that the finding refers to.
-        boolean frequent = value instanceof ApplicationEvent.Results
+        boolean frequent = (value instanceof ApplicationObservation seen && seen.isFrequent())
                 || value instanceof ClientError
-                || value instanceof ApplicationEvent.InputSent
-                || value instanceof ApplicationEvent.InputRepeated
                 || value instanceof QuorumEvent.MetadataWrite
                 || value instanceof QuorumEvent.MetadataRead;
         if (frequent && !proof.contains(event.index())) {
@@ -74,7 +72,7 @@ final class ClusterTrace implements HistoryVisitor {
             add(event, Kind.CLUSTER, ClientNames.ofClientId(error.client()) + " got " + error.cause());
         } else if (value instanceof RecoveryReport) {
             add(event, Kind.CLUSTER, "the wait for recovery ends");
-        } else if (value instanceof ApplicationEvent application) {
+        } else if (value instanceof ApplicationObservation application) {
             add(event, Kind.CLUSTER, application.describe());
         } else if (value instanceof ContractEvent contract) {
             add(event, Kind.CLUSTER, contract.describe());

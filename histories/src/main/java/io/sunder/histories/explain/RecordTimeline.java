@@ -1,9 +1,8 @@
 package io.sunder.histories.explain;
 
+import io.sunder.histories.check.finding.ApplicationChecker;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionFinalRead;
-import io.sunder.histories.check.timeline.ApplicationTimeline;
-import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
@@ -14,7 +13,6 @@ import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.explain.RecordFinder.Subject;
 import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.HistoryHeader;
-import io.sunder.histories.history.event.ApplicationEvent.ResultSet;
 import io.sunder.histories.history.read.Event;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Merges faults, elections and the final read into a record's timeline. */
 final class RecordTimeline {
@@ -82,35 +79,13 @@ final class RecordTimeline {
         if (contract.filter(tested -> tested.isInput(subject.partitionName())).isEmpty()) {
             return;
         }
-        ApplicationTimeline application = historyIndex.cluster().application();
-        application.changes().stream()
-                .filter(change -> change.timeNanos() >= from
-                        && change.event()
-                                < application.catchUp().map(Recorded::event).orElse(Long.MAX_VALUE))
-                .limit(FIRST)
-                .forEach(change -> add(change, change.value().describe()));
-        application.catchUp().ifPresent(end -> add(end, end.value().describe()));
         Set<String> ids = subject.values()
                 .longStream()
                 .mapToObj(historyIndex.values()::text)
                 .collect(Collectors.toSet());
-        IntStream.range(0, contract.get().outputs().size())
-                .mapToObj(
-                        output -> application.results(ResultSet.ACTUAL, output).orElse(List.of()))
-                .flatMap(List::stream)
-                .filter(result -> result.value().id().filter(ids::contains).isPresent())
-                .limit(FIRST)
-                .forEach(result -> add(
-                        result,
-                        "a result with its id is "
-                                + result.value()
-                                        .position()
-                                        .map(position -> "at " + position.describe())
-                                        .orElse("in the sink")));
-    }
-
-    private void add(Recorded<?> recorded, String text) {
-        all.add(new TimelineEntry(recorded.event(), recorded.timeNanos(), Kind.CLUSTER, text));
+        ApplicationChecker.installed()
+                .explain(historyIndex, ids, from)
+                .forEach(one -> all.add(new TimelineEntry(one.event(), one.timeNanos(), Kind.CLUSTER, one.value())));
     }
 
     private void faults() {

@@ -67,7 +67,6 @@ class ExternalWritesTest {
     private boolean expected;
     private boolean waived;
     private boolean traced = true;
-    private boolean application;
 
     @TempDir
     private Path directory;
@@ -315,18 +314,6 @@ class ExternalWritesTest {
     }
 
     @Test
-    void theWritesOfAnApplicationAreMentionedOnlyIfSomeAreLost() throws IOException {
-        application = true;
-        TracedBatch aborted = numbered(3, 0, Kind.TRANSACTIONAL);
-        write(ALL, plain(0, 8), 1);
-        write(ALL, aborted, 1);
-        end(Action.ABORT, MessageBody.NO_ERROR);
-
-        assertTrue(check(plain(0, 8), aborted, marker(6, Kind.ABORT)).clients().isEmpty());
-        assertEquals(3, check().clients().orElseThrow().lost());
-    }
-
-    @Test
     void onlyCompactionMayLeaveAHole() throws IOException {
         write(ALL, plain(0, 7), 1);
         write(ALL, plain(3, 8), 1);
@@ -403,14 +390,6 @@ class ExternalWritesTest {
     }
 
     @Test
-    void theEndOfTheTraceLeavesTheWorkOfAnApplicationUndecided() throws IOException {
-        application = true;
-        trace.truncate("it is full");
-
-        assertThat(check().unknownMessages()).anyMatch(message -> message.contains("application's work is missing"));
-    }
-
-    @Test
     void aGuaranteeNamesEachUncheckedWriteOnce() throws IOException {
         write(ALL, plain(0, 7), 1);
         status = Status.UNREAD;
@@ -479,9 +458,6 @@ class ExternalWritesTest {
                 "3: end a=1",
                 "3: assign-beginning a",
                 "3: read a 0=10")));
-        if (application) {
-            lines.set(0, lines.get(0).replaceFirst("\\{", "{\"application\":{\"reads\":[\"workload\"]},"));
-        }
         lines.add(observed(
                 lines.size() - 1,
                 ExternalRead.F,

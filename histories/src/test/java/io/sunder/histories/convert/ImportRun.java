@@ -93,7 +93,7 @@ public final class ImportRun {
         return this;
     }
 
-    Verdict verdict() throws IOException {
+    public Verdict verdict() throws IOException {
         StringWriter out = new StringWriter();
         HistoryImport.run(new HistoryImport.Sources(files, lists), contract, out);
         return Histories.check(

@@ -2,8 +2,9 @@ package io.sunder.harness.report;
 
 import static io.sunder.harness.report.ReportSeries.ms;
 
-import io.sunder.histories.check.timeline.ApplicationTimeline;
+import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.history.event.ApplicationObservation.OfInstance;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.NodeEvent;
@@ -113,9 +114,9 @@ final class NodeStates {
     }
 
     /** Returns the instances of the application under test, by number. */
-    static List<NodeView> instances(ApplicationTimeline application, long endNanos) {
+    static List<NodeView> instances(ClusterTimeline cluster, long endNanos) {
         Map<Integer, TrackedNode> instances = new TreeMap<>();
-        for (var change : application.changes()) {
+        for (var change : cluster.application(OfInstance.class)) {
             NodeState state = switch (change.value().state()) {
                 case STARTED, RESUMED -> NodeState.UP;
                 case PAUSED -> NodeState.PAUSED;

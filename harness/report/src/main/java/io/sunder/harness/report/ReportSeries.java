@@ -242,7 +242,7 @@ final class ReportSeries implements HistoryVisitor {
         json.put("quantiles", Map.of("p50", quantile(Percentile.P50), "p99", quantile(Percentile.P99)));
         json.put("partitions", partitions.keySet().stream().map(this::json).toList());
         json.put("nodes", nodes.views(index.cluster().faults().all(), to));
-        json.put("instances", NodeStates.instances(index.cluster().application(), to));
+        json.put("instances", NodeStates.instances(index.cluster(), to));
         return json;
     }
 

@@ -12,7 +12,8 @@ import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.check.timeline.ObservedState;
 import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.history.TargetText;
-import io.sunder.histories.history.event.ApplicationEvent.InstanceState;
+import io.sunder.histories.history.event.ApplicationObservation.InstanceState;
+import io.sunder.histories.history.event.ApplicationObservation.OfInstance;
 import io.sunder.histories.history.event.ExitCause;
 import io.sunder.histories.history.event.FaultEvent.Wording;
 import io.sunder.histories.history.event.QuorumEvent;
@@ -158,7 +159,7 @@ public final class TerminalTimeline {
                 addKafka(exit.exitedEvent(), TargetText.list(List.of(exit.name())) + how);
             }
         }
-        cluster.application().changes().stream()
+        cluster.application(OfInstance.class).stream()
                 .filter(change -> change.value().state() == InstanceState.EXITED)
                 .forEach(exit -> events.add(
                         new Entry(exit.timeNanos(), Label.APP, exit.value().describe())));

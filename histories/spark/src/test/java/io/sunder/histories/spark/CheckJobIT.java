@@ -54,6 +54,7 @@ class CheckJobIT {
             }
         }
         assertTrue(histories.size() > 50);
+        applications();
         manyKeys();
         manyFiles();
         List<Path> all = Stream.concat(histories.keySet().stream(), refused.keySet().stream())
@@ -76,6 +77,18 @@ class CheckJobIT {
         try (Stream<Path> left = Files.walk(folder.resolve("out"))) {
             assertFalse(left.anyMatch(file -> file.toString().contains("_packed")));
         }
+    }
+
+    /** The job's jar must contain the checker of the extension. */
+    private void applications() throws IOException {
+        Path recorded = Path.of("../../harness/testkit/src/test/resources/io/sunder/testkit")
+                .toRealPath();
+        Stream.of(
+                        "corpus/recorded/careless-application.jsonl.zst",
+                        "corpus/recorded/hanging-application.jsonl.zst",
+                        "planted/runs/application/history.jsonl.zst")
+                .map(recorded::resolve)
+                .forEach(file -> histories.put(file, file));
     }
 
     /**

@@ -2,7 +2,7 @@ package io.sunder.histories.check.timeline;
 
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.PartitionName;
-import io.sunder.histories.history.event.ApplicationEvent;
+import io.sunder.histories.history.event.ApplicationObservation;
 import io.sunder.histories.history.event.ClientError;
 import io.sunder.histories.history.event.ContractEvent;
 import io.sunder.histories.history.event.NodeEvent;
@@ -41,6 +41,9 @@ public final class ClusterTimeline {
     /** An offset below which no replica of a tiered partition had records on its disk, as of an event. */
     public record LocalStart(long offset, long event) {}
 
+    /** A value from the history, with the index and time of its event. */
+    public record Recorded<T>(T value, long event, long timeNanos) {}
+
     private final Faults faults = new Faults();
     private final EventBounds bounds = new EventBounds(faults);
     private final NodeIncarnations incarnations = new NodeIncarnations();
@@ -51,7 +54,7 @@ public final class ClusterTimeline {
     private final SortedMap<Long, QuorumEvent> quorum = new TreeMap<>();
     private final Map<Long, ClientError> clientErrors = new TreeMap<>();
     private final Map<String, NavigableMap<Long, ContractEvent>> contractEvents = new TreeMap<>();
-    private final ApplicationTimeline application = new ApplicationTimeline();
+    private final List<Recorded<ApplicationObservation>> application = new ArrayList<>();
     private final List<Recovery> recoveries = new ArrayList<>();
     private @Nullable NodeTimeline nodes;
 
@@ -79,8 +82,8 @@ public final class ClusterTimeline {
             contractEvents
                     .computeIfAbsent(ofContract.topic(), topic -> new TreeMap<>())
                     .put(event.index(), ofContract);
-        } else if (value instanceof ApplicationEvent ofApplication) {
-            application.add(ofApplication, event.index(), event.time());
+        } else if (value instanceof ApplicationObservation ofApplication) {
+            application.add(new Recorded<>(ofApplication, event.index(), event.time()));
         }
     }
 
@@ -158,9 +161,12 @@ public final class ClusterTimeline {
                 : Collections.emptyNavigableMap();
     }
 
-    /** Returns the events about the application under test. */
-    public ApplicationTimeline application() {
-        return application;
+    /** Returns the events of one type about the application under test, in their order. */
+    public <T extends ApplicationObservation> List<Recorded<T>> application(Class<T> type) {
+        return application.stream()
+                .filter(one -> type.isInstance(one.value))
+                .map(one -> new Recorded<>(type.cast(one.value), one.event, one.timeNanos))
+                .toList();
     }
 
     public ReplicaTimeline replicas() {

@@ -80,7 +80,7 @@ public final class EventJson {
                 || event instanceof TraceCompleted) {
             json.put("id", event.f()).put("phase", "note").putArray("targets");
             fields.remove("kind");
-        } else if (event instanceof QuorumEvent || event instanceof ApplicationEvent) {
+        } else if (event instanceof QuorumEvent || event instanceof ApplicationObservation) {
             // The fields of the quorum's and the application's events follow their kind in alphabetical order.
             json.set("kind", fields.get("kind"));
             fields.propertyNames().stream().sorted().forEach(name -> json.set(name, fields.get(name)));
@@ -110,7 +110,8 @@ public final class EventJson {
             case RecoveryReport.F -> StrictJson.read(value, VALUE, RecoveryReport.class);
             case QuorumEvent.F -> StrictJson.read(value, VALUE, QuorumEvent.class);
             case ContractEvent.F -> StrictJson.read(value, VALUE, ContractEvent.class);
-            case ApplicationEvent.F -> StrictJson.read(value, VALUE, ApplicationEvent.class);
+            case ApplicationObservation.F ->
+                StrictJson.read(value, VALUE, ApplicationFormat.required().eventType());
             case LocalStartOffsets.F -> {
                 Map<PartitionName, Long> offsets = new LinkedHashMap<>();
                 StrictJson.read(value, VALUE, ObjectNode.class)

@@ -15,7 +15,7 @@ public sealed interface ObserverEvent extends RunEvent
                 RecoveryReport,
                 QuorumEvent,
                 ContractEvent,
-                ApplicationEvent {
+                ApplicationObservation {
     /** The origin of reports on partitions. */
     enum Source {
         /** The brokers' metadata, which may lag behind the controller and skip states. */

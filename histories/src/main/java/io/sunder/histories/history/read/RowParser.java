@@ -2,6 +2,7 @@ package io.sunder.histories.history.read;
 
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.event.ApplicationFormat;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import tools.jackson.core.JsonParser;
@@ -80,6 +81,9 @@ final class RowParser implements Runnable, Rows.Handler {
         if (node.has("format")) {
             try {
                 HistoryHeader header = HistoryHeader.ofJson(node);
+                if (header.application().isPresent()) {
+                    ApplicationFormat.required(); // otherwise only its input would be checked, and could pass
+                }
                 events.header(header);
                 return Optional.of(header);
             } catch (IllegalArgumentException | ArithmeticException e) {

@@ -49,13 +49,6 @@ class EventJsonTest {
             MetadataComparison quorum {'kind':'comparison','agreeing':[1],'differences':[\
             {'broker':2,'of':'metadata','subject':'a-0','committed':'x','reported':'y','idle-ms':6},\
             {'broker':2,'of':'log-dirs','subject':'','committed':'x','reported':'y','idle-ms':6,'misplaced':['a-0']}]}
-            InstanceChanged application {'kind':'instance','instance':2,'state':'exited','status':1}
-            CatchUp application {'kind':'catch-up','offsets':{'a-0':151},'problem':'x'}
-            Results application {'kind':'results','last':false,'of':'actual','output':0,'results':[\
-            {'id':'317','partition':'b-0','offset':12,'key':'k','content':'x'},{'id':'318'}]}
-            ResultsUnavailable application {'kind':'results-unavailable','of':'expected','output':1,'problem':'x'}
-            InputSent application {'kind':'input','detail':'x','input':17,'key':'k','state':'failed'}
-            InputRepeated application {'kind':'repeat','input':21,'original':17}
             Changed contract {'kind':'changed','topic':'a','not-before':0,'contract':{'min-insync-replicas':1}}
             Applied contract {'kind':'applied','topic':'a','broker':2}
             Begun kill {'id':'f','targets':['broker-2'],'phase':'begin','optional':true,'effects':{'crash':[2]},'trigger':'x'}

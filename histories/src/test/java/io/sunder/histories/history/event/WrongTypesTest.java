@@ -31,13 +31,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Replaces each value in each kind of row with values of other types, and expects an error with its line and field. */
-class WrongTypesTest {
+public class WrongTypesTest {
     private static final String HEADER = """
             {'format':'sunder-history/1','run':'r','seed':1,'target':'t','started':'2027-01-31T05:40:00Z','slice':{},\
             'contract':{'acks':'all','retries':true,'retention-ms':5},'require':['order'],'assume':{'acks':'all'},\
             'topics':[{'name':'a','partitions':1,'replication-factor':3,'contract':{'min-insync-replicas':1}}],\
             'expect':{'min-acknowledged':1,'max-stall-ms':5,'final-read':false,'sends':true},\
-            'application':{'reads':['a'],'outputs':[{'name':'n','writes':['b'],'order':'none','identical-duplicates':true}]},\
             'tested':{'sunder':'s','broker':{'name':'k','version':'v'},'client':{'built-in':true},'defects':['d'],\
             'require':['order'],'settings':{'broker':{'x.y':{'value':'v','default':'d','in-scenario':true}}}}}""";
 
@@ -77,20 +76,27 @@ class WrongTypesTest {
     @ParameterizedTest
     @MethodSource("rows")
     void inJsonInEdnAndInSeveralPasses(String row) throws Throwable {
-        assertStrict(row, json -> HistoryCheck.check(file("\n" + json)));
-        String header = row.equals(HEADER) ? "" : "{:format \"sunder-history/1\"}"; // Jepsen's events may be odd
-        assertStrict(row, json -> HistoryCheck.check(file(header + "\n" + edn(json))));
+        assertStrictInAllReaders(row, folder);
+    }
+
+    /** Tests a header or an event, in which single quotes stand for double ones. */
+    public static void assertStrictInAllReaders(String row, Path folder) throws Throwable {
+        assertStrict(row, json -> HistoryCheck.check(file(folder, "\n" + json)));
+        String header = row.contains("'format'") ? "" : "{:format \"sunder-history/1\"}"; // Jepsen's events may be odd
+        assertStrict(row, json -> HistoryCheck.check(file(folder, header + "\n" + edn(json))));
         assertStrict(
-                row, json -> MultiPassCheck.check(HistorySource.of(file("\n" + json)), 1, folder, 1 << 24, pass -> {}));
+                row,
+                json -> MultiPassCheck.check(
+                        HistorySource.of(file(folder, "\n" + json)), 1, folder, 1 << 24, pass -> {}));
     }
 
     @Test
     void aRecordedLogEndOffsetNeedsItsAge() throws IOException {
         JsonNode row = json(
                 "{'index':0,'process':'observer','type':'info','f':'replica','value':{'a':{'replica':1,'leo':5}}}");
-        HistoryCheck.check(file(row.toString()));
+        HistoryCheck.check(file(folder, row.toString()));
 
-        Path recorded = file(json(HEADER) + "\n" + row);
+        Path recorded = file(folder, json(HEADER) + "\n" + row);
         Verdict verdict = HistoryCheck.check(recorded);
         assertTrue(
                 verdict.unknownMessages().stream().anyMatch(reason -> reason.contains("has no as-of")),
@@ -101,7 +107,7 @@ class WrongTypesTest {
     void inATrace() throws Throwable {
         assertStrict(
                 "{'type':'gap','sequence':1,'time-nanos':2,'events-before':3,'kind':'frame','from':'1','to':'2','detail':''}",
-                json -> TraceFile.at(file("{\"format\":\"sunder-trace/1\"}\n" + json))
+                json -> TraceFile.at(file(folder, "{\"format\":\"sunder-trace/1\"}\n" + json))
                         .read(entry -> {}));
     }
 
@@ -158,7 +164,7 @@ class WrongTypesTest {
         return out.toString();
     }
 
-    private Path file(String text) throws IOException {
+    private static Path file(Path folder, String text) throws IOException {
         return Files.writeString(folder.resolve("rows"), text + "\n");
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.extension.application.deployment;
 
+import io.sunder.extension.application.event.ApplicationEvent.InstanceChanged;
 import io.sunder.extension.application.workload.Backlog.State;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.cluster.Deadline;
@@ -9,8 +10,7 @@ import io.sunder.harness.cluster.Routes;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.histories.history.InstanceNames;
-import io.sunder.histories.history.event.ApplicationEvent.InstanceChanged;
-import io.sunder.histories.history.event.ApplicationEvent.InstanceState;
+import io.sunder.histories.history.event.ApplicationObservation.InstanceState;
 import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.sunder.extension.application.deployment;
 
+import io.sunder.extension.application.event.ApplicationEvent.SendState;
+import io.sunder.extension.application.event.ApplicationResult;
 import io.sunder.extension.application.workload.Input;
 import io.sunder.extension.application.workload.InputRecords;
 import io.sunder.extension.application.workload.InputRecords.Numbered;
 import io.sunder.extension.application.workload.TextRecord;
 import io.sunder.harness.io.yaml.SecretSettings;
-import io.sunder.histories.history.event.ApplicationEvent.SendState;
-import io.sunder.histories.history.event.ApplicationResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,5 +1,7 @@
 package io.sunder.extension.application.run;
 
+import io.sunder.extension.application.event.ApplicationEvent.CatchUp;
+import io.sunder.extension.application.event.ApplicationEvent.Stall;
 import io.sunder.extension.application.run.ResultReader.Listing;
 import io.sunder.extension.application.run.ResultWait.Commitment;
 import io.sunder.extension.application.run.ResultWait.Presence;
@@ -9,8 +11,6 @@ import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.link.trace.InstanceActivity.Snapshot;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
-import io.sunder.histories.history.event.ApplicationEvent.CatchUp;
-import io.sunder.histories.history.event.ApplicationEvent.Stall;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

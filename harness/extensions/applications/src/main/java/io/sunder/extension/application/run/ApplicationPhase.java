@@ -1,6 +1,12 @@
 package io.sunder.extension.application.run;
 
 import io.sunder.extension.application.deployment.ApplicationInstance;
+import io.sunder.extension.application.event.ApplicationEvent.CatchUp;
+import io.sunder.extension.application.event.ApplicationEvent.InstanceChanged;
+import io.sunder.extension.application.event.ApplicationEvent.ResultSet;
+import io.sunder.extension.application.event.ApplicationEvent.Results;
+import io.sunder.extension.application.event.ApplicationEvent.ResultsUnavailable;
+import io.sunder.extension.application.event.ApplicationResult;
 import io.sunder.extension.application.run.ApplicationEnd.Outcome;
 import io.sunder.extension.application.run.ResultReader.Listing;
 import io.sunder.extension.application.run.ResultWait.Presence;
@@ -10,13 +16,7 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.phase.ActiveRun;
 import io.sunder.harness.run.phase.ScheduleClock;
 import io.sunder.harness.run.plan.RunContext;
-import io.sunder.histories.history.event.ApplicationEvent.CatchUp;
-import io.sunder.histories.history.event.ApplicationEvent.InstanceChanged;
-import io.sunder.histories.history.event.ApplicationEvent.InstanceState;
-import io.sunder.histories.history.event.ApplicationEvent.ResultSet;
-import io.sunder.histories.history.event.ApplicationEvent.Results;
-import io.sunder.histories.history.event.ApplicationEvent.ResultsUnavailable;
-import io.sunder.histories.history.event.ApplicationResult;
+import io.sunder.histories.history.event.ApplicationObservation.InstanceState;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.histories.verdict.Warning.Advice;

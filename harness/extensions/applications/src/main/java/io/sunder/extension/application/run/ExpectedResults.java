@@ -1,10 +1,10 @@
 package io.sunder.extension.application.run;
 
+import io.sunder.extension.application.event.ApplicationResult;
 import io.sunder.extension.application.run.ResultReader.Listing;
 import io.sunder.extension.application.run.ResultWait.Presence;
 import io.sunder.extension.application.workload.InputRecords.Numbered;
 import io.sunder.extension.application.workload.Output;
-import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.workloads.application.StoredRecord;
 import java.util.HashMap;
 import java.util.HashSet;

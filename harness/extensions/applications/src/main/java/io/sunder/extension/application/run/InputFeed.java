@@ -1,12 +1,12 @@
 package io.sunder.extension.application.run;
 
+import io.sunder.extension.application.event.ApplicationEvent;
 import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.extension.application.workload.Input;
 import io.sunder.extension.application.workload.InputRecords;
 import io.sunder.extension.application.workload.InputRecords.Numbered;
 import io.sunder.extension.application.workload.RecordCodec;
 import io.sunder.harness.scenario.TopicSpec;
-import io.sunder.histories.history.event.ApplicationEvent;
 import io.sunder.histories.history.event.RunEvent;
 import io.sunder.workloads.workload.InputWorker;
 import io.sunder.workloads.workload.InputWorker.Encoded;

@@ -2,11 +2,11 @@ package io.sunder.extension.application.run;
 
 import io.sunder.extension.application.deployment.InputDelivery;
 import io.sunder.extension.application.deployment.InputDelivery.Receipt;
+import io.sunder.extension.application.event.ApplicationEvent.InputRepeated;
+import io.sunder.extension.application.event.ApplicationEvent.InputSent;
+import io.sunder.extension.application.event.ApplicationEvent.SendState;
+import io.sunder.extension.application.event.ApplicationResult;
 import io.sunder.extension.application.workload.InputRecords.Numbered;
-import io.sunder.histories.history.event.ApplicationEvent.InputRepeated;
-import io.sunder.histories.history.event.ApplicationEvent.InputSent;
-import io.sunder.histories.history.event.ApplicationEvent.SendState;
-import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;

@@ -1,13 +1,13 @@
 package io.sunder.extension.application.run;
 
 import io.sunder.extension.application.deployment.ShellCommand;
+import io.sunder.extension.application.event.ApplicationResult;
 import io.sunder.extension.application.workload.ApplicationSpec;
 import io.sunder.extension.application.workload.IdLocation;
 import io.sunder.extension.application.workload.Output;
 import io.sunder.extension.application.workload.RecordCodec;
 import io.sunder.extension.application.workload.ResultIds;
 import io.sunder.extension.application.workload.TextRecord;
-import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.workloads.application.StoredRecord;
 import java.util.ArrayList;
 import java.util.HashMap;

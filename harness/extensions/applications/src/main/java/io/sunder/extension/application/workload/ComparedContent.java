@@ -1,6 +1,6 @@
 package io.sunder.extension.application.workload;
 
-import io.sunder.histories.history.event.ApplicationResult;
+import io.sunder.extension.application.event.ApplicationResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.sunder.extension.application.workload;
 
+import io.sunder.extension.application.event.ApplicationResult;
 import io.sunder.extension.application.workload.InputRecords.Numbered;
-import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.workloads.application.StoredRecord;
 import java.util.Base64;
 import java.util.Optional;

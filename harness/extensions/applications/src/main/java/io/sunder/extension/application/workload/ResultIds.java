@@ -1,7 +1,7 @@
 package io.sunder.extension.application.workload;
 
+import io.sunder.extension.application.event.ApplicationResult;
 import io.sunder.histories.history.ApplicationContract.Compare;
-import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.workloads.application.StoredRecord;
 import io.sunder.workloads.client.WorkloadRecords;
 import java.nio.charset.StandardCharsets;

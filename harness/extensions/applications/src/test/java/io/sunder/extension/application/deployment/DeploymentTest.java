@@ -8,7 +8,7 @@ import io.sunder.harness.cluster.Instance;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.runtime.process.ProcessIdentity;
-import io.sunder.histories.history.event.ApplicationEvent.InstanceState;
+import io.sunder.histories.history.event.ApplicationObservation.InstanceState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;

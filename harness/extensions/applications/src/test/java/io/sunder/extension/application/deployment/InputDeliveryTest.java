@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.sunder.extension.application.deployment.InputDelivery.Receipt;
+import io.sunder.extension.application.event.ApplicationEvent.SendState;
 import io.sunder.extension.application.workload.InputRecords;
-import io.sunder.histories.history.event.ApplicationEvent.SendState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.extension.application.event.ApplicationResult;
 import io.sunder.extension.application.workload.Output.Expected;
 import io.sunder.histories.history.ApplicationContract.Compare;
-import io.sunder.histories.history.event.ApplicationResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
