@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
-/** A Kafka application under test, as far as the cluster, the faults and the trust in a scenario depend on it. */
+/** A Kafka application under test, as far as the scenario, the faults and a simulation depend on it. */
 public interface Application {
     /** The topic with which Sunder checks the cluster itself, if the input does not go to a topic. */
     String PROBE_TOPIC = "sunder-probe";
@@ -51,9 +51,6 @@ public interface Application {
 
     /** Returns what the programs depend on, in the order of their starts. */
     List<Service> services();
-
-    /** Returns the fixed {@code host:port} under which the programs look for Kafka, if there is one. */
-    Optional<String> bootstrap();
 
     /** Returns the program of each instance, in the order of the instances' numbers. */
     List<Program> instances();

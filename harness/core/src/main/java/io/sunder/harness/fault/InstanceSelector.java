@@ -38,7 +38,7 @@ public record InstanceSelector(int id) implements Selector {
     /** Returns the ids from which {@link #ANY} chooses. A paused or stopping instance cannot be paused or stopped. */
     public static List<Integer> candidates(List<? extends Instance> instances) {
         return instances.stream()
-                .filter(instance -> instance.state() == Instance.State.RUNNING)
+                .filter(Instance::isRunning)
                 .map(instance -> InstanceNames.id(instance.number()))
                 .toList();
     }

@@ -2,6 +2,7 @@ package io.sunder.harness.scenario;
 
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.extension.Extension;
+import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
@@ -22,6 +23,9 @@ public interface WorkloadProvider extends Extension {
 
     /** Returns the workload's own keys, in the form that {@link #read} accepts. */
     Map<String, Object> write(WorkloadSettings settings);
+
+    /** Returns what the workload's own keys do outside the run; nothing for the settings of another workload. */
+    List<Privilege> privileges(WorkloadSettings settings);
 
     /** Returns the topics that a {@code workload} needs. The value may be invalid, or describe another workload. */
     List<String> topicsOf(YamlValue workload);

@@ -50,7 +50,7 @@ public record KillFault(Selector nodes) implements Fault {
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         return Optional.of(
                 nodes.isInstance()
-                        ? new InstanceInjection(context, nodes, InstanceInjection.Action.KILL)
+                        ? InstanceFaults.installed().injection(context, nodes, InstanceFaults.Action.KILL)
                         : new KillInjection(context, nodes, List.of(Effect.CRASH)));
     }
 

@@ -50,7 +50,7 @@ public record PauseFault(Selector nodes) implements Fault {
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         return Optional.of(
                 nodes.isInstance()
-                        ? new InstanceInjection(context, nodes, InstanceInjection.Action.PAUSE)
+                        ? InstanceFaults.installed().injection(context, nodes, InstanceFaults.Action.PAUSE)
                         : new PauseInjection(context, nodes));
     }
 

@@ -62,7 +62,7 @@ public record StopFault(Selector nodes) implements Fault {
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         return Optional.of(
                 nodes.isInstance()
-                        ? new InstanceInjection(context, nodes, InstanceInjection.Action.STOP)
+                        ? InstanceFaults.installed().injection(context, nodes, InstanceFaults.Action.STOP)
                         : new StopInjection(context, nodes));
     }
 

@@ -1,6 +1,7 @@
 package io.sunder.harness.run.plan;
 
 import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.fault.Privilege.Kind;
@@ -8,7 +9,7 @@ import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.workloads.application.Application;
+import io.sunder.harness.scenario.WorkloadProvider;
 import io.sunder.workloads.workload.Workload;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -77,32 +78,12 @@ public final class Privileges {
         if (ClientChoice.isCommand(client)) {
             add(Kind.COMMAND, "client", client);
         }
-        scenario.workload().application().ifPresent(this::addApplication);
+        Extensions.of(WorkloadProvider.class)
+                .forEach(provider -> found.addAll(provider.privileges(scenario.workload())));
         addSettings("producer", scenario.workload().get(Workload.PRODUCER));
         addSettings("consumer", scenario.workload().get(Workload.CONSUMER));
         scenario.faults().forEach(spec -> addFault("fault " + spec.id(), spec.fault()));
         found.addAll(ForeignChanges.of(scenario));
-    }
-
-    /** The environment and the directory decide what a command runs, and the application gets the input files. */
-    private void addApplication(Application application) {
-        application.commands().forEach((key, command) -> add(Kind.COMMAND, "application, " + key, command));
-        application
-                .launches()
-                .forEach(launch -> launch.image().ifPresent(image -> add(Kind.IMAGE, "application", image)));
-        add(Kind.PROGRAM, "application, directory", application.directory().toString());
-        application
-                .environments()
-                .forEach(variables -> new TreeMap<>(variables)
-                        .forEach((name, value) -> found.add(Privilege.ofSetting("application, env", name, value))));
-        application.bootstrap().ifPresent(address -> add(Kind.SETTING, "application, bootstrap", address));
-        for (Application.Service service : application.services()) {
-            service.address()
-                    .ifPresent(address -> add(Kind.SETTING, "application, address of " + service.name(), address));
-            service.port()
-                    .ifPresent(port -> add(Kind.SERVER, "application, port of " + service.name(), port.toString()));
-        }
-        application.files().forEach(file -> add(Kind.SETTING, "application, input", file.toString()));
     }
 
     private void addFault(String origin, Fault fault) {

@@ -1,14 +1,21 @@
 package io.sunder.extension.application;
 
 import io.sunder.extension.application.fault.CrashFault;
+import io.sunder.extension.application.fault.InstanceInjection;
 import io.sunder.extension.application.fault.InstanceTemplates;
 import io.sunder.extension.application.run.ApplicationPart;
 import io.sunder.extension.application.scenario.ApplicationParser;
+import io.sunder.extension.application.scenario.ApplicationPrivileges;
 import io.sunder.extension.application.scenario.ApplicationSyntax;
 import io.sunder.extension.application.scenario.ApplicationWriter;
 import io.sunder.extension.application.workload.ApplicationSpec;
+import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultProvider;
+import io.sunder.harness.fault.Injection;
+import io.sunder.harness.fault.Privilege;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.node.InstanceFaults;
 import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.fault.random.NemesisProvider;
 import io.sunder.harness.io.yaml.MappingSyntax;
@@ -24,7 +31,8 @@ import java.util.List;
 import java.util.Map;
 
 /** The workload {@code application} and its faults. The jar also adds {@code sunder crash-points}. */
-public final class ApplicationsExtension implements WorkloadProvider, FaultProvider, NemesisProvider, RunPartProvider {
+public final class ApplicationsExtension
+        implements WorkloadProvider, FaultProvider, NemesisProvider, RunPartProvider, InstanceFaults {
     private final Workload workload = new ApplicationWorkload();
 
     @Override
@@ -55,6 +63,16 @@ public final class ApplicationsExtension implements WorkloadProvider, FaultProvi
     @Override
     public List<String> topicsOf(YamlValue value) {
         return ApplicationParser.topicsOf(value);
+    }
+
+    @Override
+    public List<Privilege> privileges(WorkloadSettings settings) {
+        return ApplicationSpec.of(settings).map(ApplicationPrivileges::of).orElse(List.of());
+    }
+
+    @Override
+    public Injection injection(FaultContext context, Selector instances, Action action) {
+        return new InstanceInjection(context, instances, action);
     }
 
     @Override

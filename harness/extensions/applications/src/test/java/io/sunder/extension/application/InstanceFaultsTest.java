@@ -3,8 +3,8 @@ package io.sunder.extension.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sunder.extension.application.deployment.ApplicationInstance;
 import io.sunder.extension.application.deployment.Deployments;
-import io.sunder.harness.cluster.Instance;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.FaultFixture;
@@ -58,12 +58,12 @@ class InstanceFaultsTest {
             Injection injection = FaultFixture.prepare(context, read(kind + ": instance(2)"));
 
             injection.start();
-            assertThat(instances.get(1).state()).isEqualTo(Instance.State.RUNNING);
-            assertThat(instances.get(2).state()).isNotEqualTo(Instance.State.RUNNING);
+            assertThat(instances.get(1).state()).isEqualTo(ApplicationInstance.State.RUNNING);
+            assertThat(instances.get(2).state()).isNotEqualTo(ApplicationInstance.State.RUNNING);
             assertThat(InstanceSelector.candidates(instances.all())).containsExactly(InstanceNames.id(1));
             injection.heal();
 
-            assertThat(instances.get(2).state()).isEqualTo(Instance.State.RUNNING);
+            assertThat(instances.get(2).state()).isEqualTo(ApplicationInstance.State.RUNNING);
             assertThat(injection.witness().orElseThrow())
                     .startsWith("instance-2")
                     .contains(witness);

@@ -26,6 +26,18 @@ import org.jspecify.annotations.Nullable;
 
 /** An instance whose processes a {@link Deployment} starts and supervises. */
 public final class ApplicationInstance implements Instance {
+    /** The state of an instance's processes. */
+    public enum State {
+        RUNNING,
+        PAUSED,
+        /** It has received SIGTERM, and has not exited yet. */
+        STOPPING,
+        /** It has not been started, or was terminated by Sunder. */
+        STOPPED,
+        /** It has exited by itself. */
+        EXITED
+    }
+
     private static final int LOG_LINES_OF_EXIT = 3;
 
     /** Receives each change of an instance in order: a start or a resumption before it happens, others after. */
@@ -95,9 +107,13 @@ public final class ApplicationInstance implements Instance {
         return host;
     }
 
-    @Override
     public State state() {
         return state;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return state() == State.RUNNING;
     }
 
     @Override
@@ -106,12 +122,12 @@ public final class ApplicationInstance implements Instance {
         return current != State.STOPPED && current != State.EXITED;
     }
 
-    @Override
+    /** Returns the exit status; empty while the instance is alive, and if it was killed. */
     public OptionalInt exitStatus() {
         return exitStatus;
     }
 
-    @Override
+    /** Returns the name followed by that of its program, if the application has several. */
     public String describe() {
         return name() + programName.map(name -> " (" + name + ")").orElse("");
     }
@@ -146,7 +162,7 @@ public final class ApplicationInstance implements Instance {
         return lifeBeforeFailure;
     }
 
-    @Override
+    /** Returns the number of connections on its links, whichever process holds them. Sunder's own do not count. */
     public long connections() {
         if (container.isPresent()) {
             return container.get().connections().stream()
@@ -157,7 +173,7 @@ public final class ApplicationInstance implements Instance {
         return connectionsOutside(Set.of());
     }
 
-    @Override
+    /** Returns the number of connections on its links that a signal to its processes does not reach. */
     public long connectionsOfOtherProcesses() {
         Set<Long> own = processes();
         return own.isEmpty() ? 0 : connectionsOutside(own);
@@ -202,7 +218,7 @@ public final class ApplicationInstance implements Instance {
         return new LogTail(log).describe();
     }
 
-    @Override
+    /** Starts the instance unless it is alive. */
     public synchronized void start() {
         if (!isAlive() && !closed) {
             listener.changed(this, change(InstanceState.STARTED));
@@ -214,19 +230,19 @@ public final class ApplicationInstance implements Instance {
         }
     }
 
-    @Override
+    /** Kills all processes of the instance (SIGKILL), and waits for them to exit. */
     public synchronized void kill() {
         require("kill", State.RUNNING, State.PAUSED, State.STOPPING).kill();
         end(State.STOPPED, change(InstanceState.KILLED));
     }
 
-    @Override
+    /** Sends SIGTERM without waiting. */
     public synchronized void terminate() {
         require("stop", State.RUNNING).terminate();
         state = State.STOPPING;
     }
 
-    @Override
+    /** Kills the instance if it has not exited after {@link #terminate}. */
     public synchronized void killIfStopping() {
         poll();
         if (state == State.STOPPING) {
@@ -235,7 +251,7 @@ public final class ApplicationInstance implements Instance {
         }
     }
 
-    @Override
+    /** Suspends all processes of the instance, and returns once they are suspended. */
     public synchronized void pause() {
         RunningProgram running = require("pause", State.RUNNING);
         // Set first: some processes may be suspended even if the wait fails.
@@ -244,7 +260,7 @@ public final class ApplicationInstance implements Instance {
         listener.changed(this, change(InstanceState.PAUSED));
     }
 
-    @Override
+    /** Resumes the instance if it is paused. */
     public synchronized void resume() {
         if (state == State.PAUSED) {
             listener.changed(this, change(InstanceState.RESUMED));

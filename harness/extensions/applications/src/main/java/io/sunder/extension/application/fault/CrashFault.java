@@ -18,7 +18,7 @@ import io.sunder.harness.fault.InstanceSelector;
 import io.sunder.harness.fault.NameSyntax;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Selector;
-import io.sunder.harness.fault.node.InstanceInjection;
+import io.sunder.harness.fault.node.InstanceFaults;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
@@ -114,7 +114,7 @@ public record CrashFault(Selector instance, String point, Optional<Occurrence> o
                 (ApplicationInstance) context.instance(instance.ids().get(0));
         CrashPointLog points = selected.crashPoints();
         CrashPointLog.Target target = new CrashPointLog.Target(selected.number(), point, occurrence, place);
-        return Optional.of(new InstanceInjection(context, instance, InstanceInjection.Action.KILL) {
+        return Optional.of(new InstanceInjection(context, instance, InstanceFaults.Action.KILL) {
             @Override
             public void start() {
                 try {

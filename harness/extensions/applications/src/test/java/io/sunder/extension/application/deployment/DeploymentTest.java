@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.cluster.Deadline;
-import io.sunder.harness.cluster.Instance;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.runtime.process.ProcessIdentity;
@@ -141,7 +140,7 @@ class DeploymentTest {
         await(() -> !instance.isAlive());
 
         assertThat(instance.logTail()).endsWith("closed");
-        assertThat(instance.state()).isEqualTo(Instance.State.STOPPED);
+        assertThat(instance.state()).isEqualTo(ApplicationInstance.State.STOPPED);
     }
 
     @Test

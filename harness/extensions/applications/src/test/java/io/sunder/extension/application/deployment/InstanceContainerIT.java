@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.cluster.Deadline;
-import io.sunder.harness.cluster.Instance;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.container.DockerDaemon;
 import io.sunder.harness.runtime.container.ImageFinder;
@@ -93,7 +92,7 @@ class InstanceContainerIT {
             instance.terminate();
             Thread.sleep(3_000);
 
-            assertThat(instance.state()).isEqualTo(Instance.State.STOPPING);
+            assertThat(instance.state()).isEqualTo(ApplicationInstance.State.STOPPING);
         }
     }
 

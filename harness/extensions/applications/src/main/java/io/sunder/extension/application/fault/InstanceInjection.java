@@ -1,13 +1,14 @@
-package io.sunder.harness.fault.node;
+package io.sunder.extension.application.fault;
 
+import io.sunder.extension.application.deployment.ApplicationInstance;
 import io.sunder.harness.cluster.Deadline;
-import io.sunder.harness.cluster.Instance;
 import io.sunder.harness.error.BestEffort;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.node.InstanceFaults.Action;
 import io.sunder.histories.history.event.FaultEffects;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,29 +30,25 @@ public class InstanceInjection implements Injection {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-    /** What is done to the instances. */
-    public enum Action {
-        KILL,
-        PAUSE,
-        STOP
-    }
-
     private final Action action;
-    private final List<Instance> instances;
+    private final List<ApplicationInstance> instances;
     /** The instances that this fault has changed and not healed. */
-    private final List<Instance> injected = new ArrayList<>();
+    private final List<ApplicationInstance> injected = new ArrayList<>();
 
-    private final Map<Instance, String> proofs = new HashMap<>();
+    private final Map<ApplicationInstance, String> proofs = new HashMap<>();
     private Optional<String> whyNoWitness = Optional.empty();
 
     public InstanceInjection(FaultContext context, Selector selected, Action action) {
         this.action = action;
-        this.instances = selected.ids().stream().map(context::instance).toList();
+        this.instances = selected.ids().stream()
+                .map(context::instance)
+                .map(ApplicationInstance.class::cast)
+                .toList();
     }
 
     @Override
     public List<String> targets() {
-        return instances.stream().map(Instance::name).toList();
+        return instances.stream().map(ApplicationInstance::name).toList();
     }
 
     @Override
@@ -61,8 +58,8 @@ public class InstanceInjection implements Injection {
 
     @Override
     public void start() {
-        for (Instance instance : instances) {
-            if (action == Action.KILL ? !instance.isAlive() : instance.state() != Instance.State.RUNNING) {
+        for (ApplicationInstance instance : instances) {
+            if (action == Action.KILL ? !instance.isAlive() : instance.state() != ApplicationInstance.State.RUNNING) {
                 throw new FaultException(instance.name() + " is not running");
             }
             // Record the instance first: it must be healed even if the injection times out.
@@ -96,7 +93,7 @@ public class InstanceInjection implements Injection {
                 : Optional.empty();
     }
 
-    private void observeExit(Instance instance) {
+    private void observeExit(ApplicationInstance instance) {
         if (!proofs.containsKey(instance) && whyNoWitness.isEmpty()) {
             instance.exitStatus()
                     .ifPresent(status -> proveEnd(instance, " received SIGTERM and exited with status " + status));
@@ -104,7 +101,7 @@ public class InstanceInjection implements Injection {
     }
 
     /** The threads of a killed process may hold its sockets a little longer than the process is listed. */
-    private void proveEnd(Instance instance, String proof) {
+    private void proveEnd(ApplicationInstance instance, String proof) {
         BooleanSupplier closed = () -> instance.connections() == 0;
         LongSupplier remaining =
                 () -> Deadline.after(CLOSE_TIMEOUT).await(closed, POLL_INTERVAL, "ending " + instance.name())
@@ -114,7 +111,7 @@ public class InstanceInjection implements Injection {
     }
 
     /** A command such as {@code docker compose up} only attaches to the process that does the work. */
-    private void prove(Instance instance, LongSupplier count, String proof) {
+    private void prove(ApplicationInstance instance, LongSupplier count, String proof) {
         long unaffectedConnections;
         try {
             unaffectedConnections = count.getAsLong();
@@ -148,10 +145,10 @@ public class InstanceInjection implements Injection {
         });
     }
 
-    private void restartAfterExit(Instance instance) {
+    private void restartAfterExit(ApplicationInstance instance) {
         if (!Deadline.after(GRACE_PERIOD)
                 .await(
-                        () -> instance.state() != Instance.State.STOPPING,
+                        () -> instance.state() != ApplicationInstance.State.STOPPING,
                         POLL_INTERVAL,
                         "stopping " + instance.name())) {
             whyNoWitness = Optional.of(instance.name() + " did not exit after SIGTERM and was killed");
