@@ -35,6 +35,7 @@
     <module>harness/node</module>
     <module>harness/proxy</module>
     <module>harness/core</module>
+    <module>harness/runner</module>
     <module>harness/report</module>
     <module>harness/campaign</module>
     <module>harness/cli</module>
@@ -151,6 +152,11 @@
       <dependency>
         <groupId>io.sunder</groupId>
         <artifactId>sunder-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-runner</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

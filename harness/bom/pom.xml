@@ -63,6 +63,11 @@
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
+        <artifactId>sunder-runner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
         <artifactId>sunder-report</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>sunder-core</artifactId>
   <name>Sunder :: core</name>
-  <description>One run: its scenario, cluster, links, trace and faults</description>
+  <description>What a run is made of: its scenario, cluster, links, trace and faults</description>
 
   <dependencies>
     <dependency>

@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>io.sunder</groupId>
+      <artifactId>sunder-runner</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
       <artifactId>sunder-report</artifactId>
     </dependency>
     <dependency>

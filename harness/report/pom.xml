@@ -11,7 +11,7 @@
   </parent>
   <artifactId>sunder-report</artifactId>
   <name>Sunder :: report</name>
-  <description>What follows a run: its check, the signatures of its violations, and the reports on the terminal and in HTML</description>
+  <description>Renders results on the terminal and in HTML</description>
 
   <dependencies>
     <dependency>
@@ -20,11 +20,11 @@
     </dependency>
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>sunder-workloads</artifactId>
+      <artifactId>sunder-core</artifactId>
     </dependency>
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>sunder-core</artifactId>
+      <artifactId>sunder-runner</artifactId>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -47,10 +47,6 @@
       <artifactId>fastutil-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.samskivert</groupId>
       <artifactId>jmustache</artifactId>
     </dependency>
@@ -58,14 +54,6 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
       <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.luben</groupId>
-      <artifactId>zstd-jni</artifactId>
     </dependency>
   </dependencies>
 
@@ -88,21 +76,4 @@
       </dependencies>
     </profile>
   </profiles>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>test-fixtures</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.sunder</groupId>
+      <artifactId>sunder-runner</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
       <artifactId>sunder-report</artifactId>
     </dependency>
     <dependency>
@@ -120,7 +124,7 @@
         </dependency>
         <dependency>
           <groupId>io.sunder</groupId>
-          <artifactId>sunder-report</artifactId>
+          <artifactId>sunder-runner</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

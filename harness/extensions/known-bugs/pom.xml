@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>sunder-report</artifactId>
+      <artifactId>sunder-runner</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -70,7 +70,7 @@
         </dependency>
         <dependency>
           <groupId>io.sunder</groupId>
-          <artifactId>sunder-report</artifactId>
+          <artifactId>sunder-runner</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

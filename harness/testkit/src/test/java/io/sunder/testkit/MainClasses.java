@@ -17,6 +17,7 @@ final class MainClasses {
             "harness/node",
             "harness/proxy",
             "harness/core",
+            "harness/runner",
             "harness/report",
             "harness/campaign",
             "harness/cli",

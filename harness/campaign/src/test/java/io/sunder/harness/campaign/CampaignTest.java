@@ -15,6 +15,7 @@ import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.ExpectedVerdict;
@@ -46,7 +47,9 @@ class CampaignTest {
                     : Results.valid(scenario.name(), scenario.seed());
             return result.movedTo(run.path().toString());
         };
-        return campaign.run(new ParallelRunner(new OngoingRuns(), executor, System::nanoTime), (attempt, result) -> {});
+        return campaign.run(
+                new ParallelRunner(new OngoingRuns(RunReporter::new), executor, System::nanoTime),
+                (attempt, result) -> {});
     }
 
     private Campaign campaign(String seeds, String... sources) {

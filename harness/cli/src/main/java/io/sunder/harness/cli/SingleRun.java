@@ -18,6 +18,7 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.yaml.SecretSettings;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunSettings;
@@ -174,10 +175,13 @@ final class SingleRun {
                 + settings.cluster().target() + ", seed " + settings.scenario().seed());
         own.debug.announce(console);
         try {
-            RunResult result = new ScenarioRunner(settings, console, stop, Clock.system())
+            RunReporter reporter = new RunReporter(console, (decided, decision) -> {
+                printVerdict(resolved, decided, decision, known, console);
+                shutdown.exitWith(ExitCode.of(decision));
+            });
+            RunResult result = new ScenarioRunner(settings, console, stop, Clock.system(), reporter)
                     .keepingData(own.keepData)
-                    .showingTimeline()
-                    .announcingVerdictTo(checked -> shutdown.exitWith(printVerdict(resolved, checked, known, console)))
+                    .requiring(diagnosed -> options.withSkipped(List.of(item(settings.scenario(), diagnosed, known))))
                     .execute(Instant.now());
             RunOutput.printSequel(console, result.directory(), result.verdict());
             return shutdown.exitCode();
@@ -193,21 +197,25 @@ final class SingleRun {
         }
     }
 
-    /** Prints the verdict, and returns its exit code. */
-    private int printVerdict(ResolvedScenario resolved, RunResult result, Baseline known, Console console) {
-        Scenario tested = resolved.settings.scenario();
+    /** Returns the item of the run, in which the baseline has marked the known violations. */
+    private static RunItem item(Scenario tested, RunResult result, Baseline known) {
         List<ViolationGroup> violations = known.classify(
                 result.violations(), tested.name(), result.verdict().provenance());
-        RunItem run = RunItem.of(result.verdict(), tested.expected(), violations);
-        Decision decision = Decision.of(options.withSkipped(List.of(run)));
+        return RunItem.of(result.verdict(), tested.expected(), violations);
+    }
+
+    private void printVerdict(
+            ResolvedScenario resolved, RunResult result, Decision decision, Baseline known, Console console) {
+        Scenario tested = resolved.settings.scenario();
         RunOutput output = new RunOutput(console, result, decision);
         ReproducedBug.of(scenario, resolved.text).ifPresent(bug -> output.reproducing(bug, result.directory()));
         if (console.isVerbose()) { // lists the findings by cause, as a campaign does
             RunSummary listed = RunSummary.of(PlannedRun.of(resolved.settings).key(), tested.expected(), result);
             FindingSummary.of(List.of(listed.against(known)), known).lines().forEach(console::detail);
         }
-        output.expecting(tested.expected()).comparing(run, tested.name(), known).printVerdict();
-        return ExitCode.of(decision);
+        output.expecting(tested.expected())
+                .comparing(item(tested, result, known), tested.name(), known)
+                .printVerdict();
     }
 
     /** Prepends the command line to the scenario's text, so that the run directory records what was run. */

@@ -7,9 +7,9 @@ import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.cli.up.UpListener;
 import io.sunder.harness.cluster.CommandOutput;
-import io.sunder.harness.decision.Decision;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunSettings;
@@ -92,16 +92,19 @@ final class UpCommand implements Callable<Integer> {
                 GracefulShutdown shutdown = new GracefulShutdown(stop);
                 UpListener listener = new UpListener(written, program, console, stop, Clock.system())) {
             RunSettings settings = options.settings(listener.scenario(), ScenarioWriter.text(listener.scenario()));
-            RunResult result = new ScenarioRunner(settings, console.withoutLiveStatus(), stop, Clock.system())
+            Console plain = console.withoutLiveStatus();
+            RunReporter reporter = new RunReporter(plain, (decided, decision) -> {
+                RunOutput output = new RunOutput(console, decided, decision);
+                listener.describeAppended().ifPresent(output::appended);
+                output.printVerdict();
+                shutdown.exitWith(ExitCode.of(decision));
+            });
+            RunResult result = new ScenarioRunner(settings, plain, stop, Clock.system(), reporter)
                     .with(listener.clients())
-                    .showingTimeline()
+                    .requiring(diagnosed -> options.withSkipped(listener.items(diagnosed.verdict())))
                     .execute(Instant.now(), listener);
-            Decision decision = Decision.of(options.withSkipped(listener.items(result.verdict())));
-            RunOutput output = new RunOutput(console, result, decision);
-            listener.describeAppended().ifPresent(output::appended);
-            output.printVerdict();
             RunOutput.printSequel(console, result.directory(), result.verdict());
-            return shutdown.exitWith(ExitCode.of(decision));
+            return shutdown.exitCode();
         } catch (StoppedException e) {
             console.result("sunder: " + e.getMessage());
             return ExitCode.UNKNOWN;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sunder.harness.cli.SunderProcess.Ended;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.run.plan.RunSettings;
@@ -88,7 +89,7 @@ public class ClientsIT {
             cluster = Optional.of(new ReusableCluster(
                     ScheduleFile.replaySettings(
                             Map.of("ready-timeout", "3m"), ScenarioFile.parse("clients", text), text, folder),
-                    new OngoingRuns(),
+                    new OngoingRuns(RunReporter::new),
                     RunDirectory.create(folder, "cluster", Instant.now())));
         }
         return cluster.get();
@@ -219,6 +220,8 @@ public class ClientsIT {
                         Map.of("enable.idempotence", String.valueOf(idempotent), "delivery.timeout.ms", "120000")));
         RunSettings settings = ScheduleFile.replaySettings(
                 Map.of("ready-timeout", "3m"), scenario, ScenarioWriter.text(scenario), folder);
-        return new OngoingRuns().execute(settings, created -> {}).verdict();
+        return new OngoingRuns(RunReporter::new)
+                .execute(settings, created -> {})
+                .verdict();
     }
 }

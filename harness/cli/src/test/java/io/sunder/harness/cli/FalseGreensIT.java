@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runner.OngoingRuns;
@@ -50,7 +51,7 @@ class FalseGreensIT {
         cluster = new ReusableCluster(
                 new RunSettings(
                         ScenarioFile.parse("one", text), text, clusterDirectory, new LinkEngine.Embedded(), LIMIT),
-                new OngoingRuns(),
+                new OngoingRuns(RunReporter::new),
                 RunDirectory.create(clusterDirectory, "first", Instant.now()));
         admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
     }

@@ -3,7 +3,7 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sunder.harness.runner.ReportFile;
+import io.sunder.harness.report.ReportFile;
 import io.sunder.histories.history.read.HistorySource;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,6 +3,7 @@ package io.sunder.harness.junit;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.ExternalClients;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 /** The cluster that the tests of one class share. They take turns, and each has a run and a verdict of its own. */
 final class ClassCluster implements AutoCloseable {
     private final SunderTest annotation;
-    private final OngoingRuns runs = new OngoingRuns();
+    private final OngoingRuns runs = new OngoingRuns(RunReporter::new);
     private final Thread shutdownHook = new Thread(runs::force, "sunder-class-end");
     private final Semaphore turn = new Semaphore(1);
     private final ReusableCluster cluster;

@@ -5,7 +5,6 @@ import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.io.files.ModuleClassPath;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.runner.SimulationEntry;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.history.Compression;
 import java.io.File;
@@ -30,6 +29,8 @@ final class InstalledSunder {
     /** The directory of the jars in a source checkout, and in an unpacked release. */
     private static final List<String> LIBRARIES = List.of("harness/distribution/target/sunder/lib", "lib");
 
+    private static final String ENTRY = "io.sunder.extension.simulation.SimulationEntry";
+
     /** Never closed, because it keeps the warm workers for the next test. */
     private static @Nullable InstalledSunder shared;
 
@@ -39,8 +40,7 @@ final class InstalledSunder {
     private InstalledSunder(Path home) {
         loader = new URLClassLoader(jars(home), ClassLoader.getPlatformClassLoader());
         try {
-            entry = loader.loadClass(SimulationEntry.class.getName())
-                    .getMethod("run", String.class, String.class, Duration.class, Path.class);
+            entry = loader.loadClass(ENTRY).getMethod("run", String.class, String.class, Duration.class, Path.class);
         } catch (ReflectiveOperationException e) {
             throw new ExtensionConfigurationException(home + " has another version of Sunder than sunder-junit", e);
         }

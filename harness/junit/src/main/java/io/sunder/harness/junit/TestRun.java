@@ -5,6 +5,7 @@ import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.yaml.DurationText;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.phase.RunListener;
@@ -79,7 +80,7 @@ final class TestRun implements RunListener, AutoCloseable {
                         settings,
                         fullScenario,
                         console,
-                        (stop, run) -> new ScenarioRunner(settings, console, stop, Clock.system())
+                        (stop, run) -> new ScenarioRunner(settings, console, stop, Clock.system(), new RunReporter())
                                 .with(ExternalClients.ofTest(clientTopics, () -> run.addressRequested, false))
                                 .execute(Instant.now(), run))
                 .withTopics(clientTopics, TestTopics.Start.EMPTY);

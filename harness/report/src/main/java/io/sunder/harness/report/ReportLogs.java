@@ -2,7 +2,7 @@ package io.sunder.harness.report;
 
 import io.sunder.harness.cluster.evidence.ServerLogs;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogLine;
-import io.sunder.harness.incident.BrokerLogs;
+import io.sunder.harness.cluster.incident.BrokerLogs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.sunder.harness.report;
 
-import io.sunder.harness.incident.BrokerLogs;
+import io.sunder.harness.cluster.incident.BrokerLogs;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.SendSlots;

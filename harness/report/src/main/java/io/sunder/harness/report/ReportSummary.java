@@ -3,13 +3,13 @@ package io.sunder.harness.report;
 import static io.sunder.harness.report.ReportSeries.ms;
 import static io.sunder.histories.verdict.Plurals.counted;
 
+import io.sunder.harness.cluster.incident.BrokerLogs;
 import io.sunder.harness.diagnosis.AffectedVersions;
 import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.KnownBug;
 import io.sunder.harness.diagnosis.Recognizers;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
-import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;

@@ -3,10 +3,10 @@ package io.sunder.harness.report;
 import static io.sunder.harness.report.ReportSeries.ms;
 
 import io.sunder.harness.cluster.evidence.ReplicaDump;
+import io.sunder.harness.cluster.incident.BrokerLogs;
 import io.sunder.harness.diagnosis.Clues;
 import io.sunder.harness.diagnosis.Signatures;
 import io.sunder.harness.diagnosis.ViolationGroup;
-import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.index.HistoryIndex;

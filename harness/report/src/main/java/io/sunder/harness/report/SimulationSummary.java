@@ -1,5 +1,8 @@
 package io.sunder.harness.report;
 
+import io.sunder.harness.runner.replay.Confirmation;
+import io.sunder.harness.runner.replay.ReplayComparison;
+import io.sunder.harness.runner.replay.SimulationRecord;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.Printable;
 import java.io.IOException;

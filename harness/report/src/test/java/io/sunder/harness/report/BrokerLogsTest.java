@@ -3,10 +3,9 @@ package io.sunder.harness.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sunder.harness.incident.BrokerLogs;
-import io.sunder.harness.incident.LogFinding;
-import io.sunder.harness.incident.LoggedLeaders.LoggedState;
-import io.sunder.harness.runner.ReportFile;
+import io.sunder.harness.cluster.incident.BrokerLogs;
+import io.sunder.harness.cluster.incident.LogFinding;
+import io.sunder.harness.cluster.incident.LoggedLeaders.LoggedState;
 import io.sunder.histories.convert.HistoryImport;
 import io.sunder.histories.history.SavedForm;
 import io.sunder.histories.history.read.HistorySource;

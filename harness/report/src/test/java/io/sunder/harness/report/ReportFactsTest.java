@@ -2,7 +2,7 @@ package io.sunder.harness.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.incident.BrokerLogs;
+import io.sunder.harness.cluster.incident.BrokerLogs;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.index.HistoryIndex;
 import java.io.ByteArrayInputStream;

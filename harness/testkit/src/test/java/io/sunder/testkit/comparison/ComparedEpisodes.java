@@ -5,6 +5,7 @@ import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
@@ -44,7 +45,7 @@ final class ComparedEpisodes {
             List<String> disagreements,
             List<String> knownBugs) {}
 
-    private final OngoingRuns runs = new OngoingRuns();
+    private final OngoingRuns runs = new OngoingRuns(RunReporter::new);
     private final Path store;
 
     ComparedEpisodes(Path store) {

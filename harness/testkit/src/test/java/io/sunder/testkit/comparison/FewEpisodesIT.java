@@ -3,7 +3,7 @@ package io.sunder.testkit.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.sunder.harness.report.SimulationRecord;
+import io.sunder.harness.runner.replay.SimulationRecord;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.simulator.SimulatorJdk;

@@ -6,6 +6,7 @@ import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.diagnosis.KnownBug;
 import io.sunder.harness.diagnosis.Recognizers;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
@@ -32,7 +33,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("mutants")
 class MutantsBesideBugsIT {
-    private final Attribution attribution = new Attribution(new OngoingRuns(), Path.of("target", "mutants"));
+    private final Attribution attribution =
+            new Attribution(new OngoingRuns(RunReporter::new), Path.of("target", "mutants"));
     private final List<String> accepted = new ArrayList<>();
 
     private record Bug(KnownBug known, Scenario scenario) {}

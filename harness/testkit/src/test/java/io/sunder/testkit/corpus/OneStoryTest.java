@@ -2,8 +2,8 @@ package io.sunder.testkit.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.report.ReportFile;
 import io.sunder.harness.report.TerminalVerdict;
-import io.sunder.harness.runner.ReportFile;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explanation;

@@ -9,6 +9,7 @@ import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.campaign.runs.RunExecutor;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.Scenario;
@@ -43,7 +44,7 @@ class DefectRunsTest {
         List<DefectResult> reported = new ArrayList<>();
 
         List<DefectResult> results = new DefectRuns(
-                        new ParallelRunner(new OngoingRuns(), executor, System::nanoTime), store)
+                        new ParallelRunner(new OngoingRuns(RunReporter::new), executor, System::nanoTime), store)
                 .run(defects, 2, reported::add);
 
         assertEquals(results, reported);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
@@ -26,7 +27,8 @@ class MutantsIT {
     /** A seed holds for one build of Sunder, so the following seeds are tried too. */
     private static final int SEEDS = Integer.getInteger("sunder.mutants.seeds", 4);
 
-    private final Attribution attribution = new Attribution(new OngoingRuns(), Path.of("target", "mutants"));
+    private final Attribution attribution =
+            new Attribution(new OngoingRuns(RunReporter::new), Path.of("target", "mutants"));
 
     static Stream<Mutant> mutants() {
         return Mutant.all().stream()

@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.report.ReplayComparison;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.runner.ScenarioRunner;
+import io.sunder.harness.runner.replay.ReplayComparison;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
@@ -238,7 +239,7 @@ class LibraryScenariosIT {
                 RunSettings.DEFAULT_READY_TIMEOUT,
                 Runtimes.named("simulation"),
                 ImageSettings.none());
-        return new ScenarioRunner(settings, Console.silent(), new Interruption(), Clock.system())
+        return new ScenarioRunner(settings, Console.silent(), new Interruption(), Clock.system(), new RunReporter())
                 .execute(Instant.now());
     }
 

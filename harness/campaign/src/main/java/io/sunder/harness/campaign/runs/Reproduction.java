@@ -1,6 +1,6 @@
 package io.sunder.harness.campaign.runs;
 
-import io.sunder.harness.report.ReplayComparison;
+import io.sunder.harness.runner.replay.ReplayComparison;
 import io.sunder.histories.verdict.GuaranteesJson;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.sunder.harness.campaign.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.campaign.runs.Results.Status;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
@@ -40,8 +41,8 @@ class ConfirmationRunsTest {
     /** Returns runs with these results. The time is up when they are used up. */
     private static ConfirmationRuns ending(RunSummary... results) {
         Deque<RunSummary> pending = new ArrayDeque<>(List.of(results));
-        ParallelRunner runner =
-                new ParallelRunner(new OngoingRuns(), (attempt, created) -> pending.remove(), System::nanoTime);
+        ParallelRunner runner = new ParallelRunner(
+                new OngoingRuns(RunReporter::new), (attempt, created) -> pending.remove(), System::nanoTime);
         return new ConfirmationRuns(runner, pending::isEmpty);
     }
 

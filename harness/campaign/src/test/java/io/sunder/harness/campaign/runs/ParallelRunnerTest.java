@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.error.RunException;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runner.OngoingRuns;
@@ -43,7 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ParallelRunnerTest {
     private static final Scenario SCENARIO = ScenarioFile.parse("s", "name: s");
 
-    private final OngoingRuns runs = new OngoingRuns();
+    private final OngoingRuns runs = new OngoingRuns(RunReporter::new);
     private final AtomicLong nanos = new AtomicLong();
     private final List<Long> executed = new CopyOnWriteArrayList<>();
     private final List<RunSummary> results = new ArrayList<>();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.campaign.runs.Results.Status;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runner.OngoingRuns;
@@ -39,7 +40,9 @@ class ReproductionTest {
             RunDirectory run = RunDirectory.create(store, "s", Instant.EPOCH);
             RunExecutor executor = (_, created) -> result.movedTo(run.path().toString());
             reproduction.replay(
-                    new ParallelRunner(new OngoingRuns(), executor, () -> nanos.addAndGet(12_340_000_000L)), attempt);
+                    new ParallelRunner(
+                            new OngoingRuns(RunReporter::new), executor, () -> nanos.addAndGet(12_340_000_000L)),
+                    attempt);
         }
         return reproduction;
     }

@@ -15,6 +15,7 @@ import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runner.OngoingRuns;
@@ -67,7 +68,7 @@ class OtherViolationsTest {
         };
         RunSettings settings =
                 new RunSettings(candidate, "", folder.resolve("runs"), new LinkEngine.Auto(), Duration.ofMinutes(1));
-        others.watchCandidates(new ParallelRunner(new OngoingRuns(), executor, () -> 0), ORIGINAL)
+        others.watchCandidates(new ParallelRunner(new OngoingRuns(RunReporter::new), executor, () -> 0), ORIGINAL)
                 .sample(PlannedRun.of(settings))
                 .orElseThrow()
                 .deleteRun();

@@ -15,6 +15,7 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.TriageRecord;
 import io.sunder.harness.campaign.runs.TriageRecord.Stage;
 import io.sunder.harness.decision.ReferenceAnswer;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.trust.Seal;
@@ -106,7 +107,7 @@ class FollowUpsTest {
         RunExecutor forbidden = (planned, created) -> {
             throw new AssertionError("the cluster was used");
         };
-        ParallelRunner runner = new ParallelRunner(new OngoingRuns(), forbidden, System::nanoTime);
+        ParallelRunner runner = new ParallelRunner(new OngoingRuns(RunReporter::new), forbidden, System::nanoTime);
 
         new FollowUps(journal, new UnusedJob(), Optional.empty(), runner, (planned, result) -> {})
                 .takeNext(Duration.ofMinutes(1));

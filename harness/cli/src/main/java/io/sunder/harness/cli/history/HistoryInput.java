@@ -1,7 +1,7 @@
 package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.OutputFile;
-import io.sunder.harness.runner.ReportFile;
+import io.sunder.harness.report.ReportFile;
 import io.sunder.harness.runner.StoredVerdict;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;

@@ -2,7 +2,7 @@ package io.sunder.harness.cli.history;
 
 import io.sunder.harness.campaign.summary.CampaignHtml;
 import io.sunder.harness.cli.option.ExitCode;
-import io.sunder.harness.runner.ReportFile;
+import io.sunder.harness.report.ReportFile;
 import io.sunder.histories.history.Requirements;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.sunder.harness.cli.option;
 
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.runner.OngoingRuns;
 import java.lang.reflect.Proxy;
@@ -30,7 +31,7 @@ public final class GracefulShutdown implements AutoCloseable {
     private static final Set<GracefulShutdown> OPEN = new HashSet<>();
     private static boolean requested;
 
-    private final OngoingRuns runs = new OngoingRuns();
+    private final OngoingRuns runs = new OngoingRuns(RunReporter::new);
     private final Optional<Interruption> single;
     private final CountDownLatch done = new CountDownLatch(1);
     private final AtomicInteger exitCode = new AtomicInteger(ExitCode.UNKNOWN);

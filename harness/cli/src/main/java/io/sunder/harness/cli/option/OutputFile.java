@@ -1,7 +1,7 @@
 package io.sunder.harness.cli.option;
 
+import io.sunder.harness.cluster.incident.BrokerLogs;
 import io.sunder.harness.error.UsageException;
-import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.io.files.Ownership;
 import io.sunder.histories.convert.FileKind;
 import io.sunder.histories.convert.HistoryExport.ExportFormat;

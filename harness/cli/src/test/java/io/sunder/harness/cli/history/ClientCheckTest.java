@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.workloads.adapter.AdapterCheck.CheckStep;
 import io.sunder.workloads.adapter.AdapterCheck.StepResult;
@@ -26,7 +27,7 @@ class ClientCheckTest {
         List<CheckStep> steps = Stream.of(first, second)
                 .map(status -> new CheckStep("log", status, List.of(), () -> {}))
                 .toList();
-        ClientCheck check = new ClientCheck(Path.of("logs"), new OngoingRuns(), Console.silent());
+        ClientCheck check = new ClientCheck(Path.of("logs"), new OngoingRuns(RunReporter::new), Console.silent());
 
         Decision decision =
                 Decision.of(check.runSteps(steps, step -> new StepResult(StepResult.Status.valueOf(step.claim()), "")));

@@ -126,6 +126,13 @@ public final class RunDirectory {
         return new RunDirectory(path.toAbsolutePath().normalize());
     }
 
+    /** Returns the directory of the run that has recorded a history, if any. */
+    public static Optional<RunDirectory> containing(Path history) {
+        return Optional.of(of(history.resolveSibling("")))
+                .filter(run ->
+                        run.history().endsWith(String.valueOf(history.getFileName())) && Files.exists(run.scenario()));
+    }
+
     /**
      * Returns the directories that a user-supplied name may refer to, most likely first.
      *

@@ -11,7 +11,7 @@ import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.report.CrashPointSummary;
-import io.sunder.harness.report.ReplayComparison;
+import io.sunder.harness.runner.replay.ReplayComparison;
 import io.sunder.simulator.SimulatorJdk;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.extension.assess.input.ConfigurationFiles;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
@@ -182,7 +183,10 @@ class AssessmentIT {
                 directory.resolve("results"),
                 files);
         return new Assessment(
-                        ConfigurationFiles.read(files, Optional.empty()), options, new OngoingRuns(), Console.silent())
+                        ConfigurationFiles.read(files, Optional.empty()),
+                        options,
+                        new OngoingRuns(RunReporter::new),
+                        Console.silent())
                 .run();
     }
 

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * derived from it. A hunt in an existing directory resumes.
  *
  * <pre>{@code
- * try (Hunt hunt = Hunt.open(settings, new OngoingRuns(), console)) {
+ * try (Hunt hunt = Hunt.open(settings, new OngoingRuns(RunReporter::new), console)) {
  *     List<RunSummary> results = hunt.run();
  *     hunt.summarize(); // writes summary.html, junit.xml and the coverage report
  * }

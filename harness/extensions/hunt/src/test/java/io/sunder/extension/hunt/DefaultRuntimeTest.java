@@ -7,6 +7,7 @@ import io.sunder.extension.hunt.feature.FeatureChoice;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runtime.ClusterRuntime;
@@ -91,7 +92,7 @@ class DefaultRuntimeTest {
     @ValueSource(booleans = {false, true})
     void aResumedHuntKeepsItsRuntime(boolean simulated) throws IOException {
         ClusterRuntime runtime = simulated ? Runtimes.forExactReplay() : Runtimes.byDefault();
-        Hunt.open(settings(runtime), new OngoingRuns(), console).close();
+        Hunt.open(settings(runtime), new OngoingRuns(RunReporter::new), console).close();
 
         assertThat(choose(true)).isEqualTo(runtime);
     }

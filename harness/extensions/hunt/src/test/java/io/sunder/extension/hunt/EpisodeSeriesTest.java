@@ -2,6 +2,7 @@ package io.sunder.extension.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runtime.ClusterRuntime;
@@ -26,6 +27,6 @@ class EpisodeSeriesTest {
     }
 
     private static EpisodeSeries series(ClusterRuntime runtime, Path directory) {
-        return new EpisodeSeries("kafka", 1, runtime, directory, new OngoingRuns());
+        return new EpisodeSeries("kafka", 1, runtime, directory, new OngoingRuns(RunReporter::new));
     }
 }

@@ -16,6 +16,7 @@ import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
@@ -77,7 +78,7 @@ final class FakeHunt {
     Duration delay = Duration.ZERO;
 
     private final Path folder;
-    private OngoingRuns runs = new OngoingRuns();
+    private OngoingRuns runs = new OngoingRuns(RunReporter::new);
 
     FakeHunt(Path folder) {
         this.folder = folder;
@@ -160,7 +161,7 @@ final class FakeHunt {
 
     /** Hunts until the budget ends, or interrupts the hunt in the first episode after {@code lastEpisode}. */
     CampaignReport run(int lastEpisode, Function<Scenario, Outcome> cluster) throws IOException, InterruptedException {
-        runs = new OngoingRuns();
+        runs = new OngoingRuns(RunReporter::new);
         episodes.clear();
         reruns.clear();
         LongSupplier clock = () -> RUN_TIME.toNanos() * (episodes.size() + reruns.size()) + delay.toNanos();

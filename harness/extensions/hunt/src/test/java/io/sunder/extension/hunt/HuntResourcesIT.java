@@ -12,6 +12,7 @@ import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.DirectoryTree;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
 import java.io.IOException;
@@ -45,7 +46,8 @@ class HuntResourcesIT {
         ResourceSamples samples = new ResourceSamples();
         List<RunSummary> results;
         try (PrintStream log = new PrintStream(DIRECTORY.resolve("hunt.log").toFile(), StandardCharsets.UTF_8);
-                Hunt hunt = Hunt.open(settings(), new OngoingRuns(), new Console(log, false, false, 200))) {
+                Hunt hunt =
+                        Hunt.open(settings(), new OngoingRuns(RunReporter::new), new Console(log, false, false, 200))) {
             results = hunt.run(() -> false, result -> {
                 Map<Resource, Long> sample = ResourceSamples.measure(ResourceSamples.bytesIn(HUNT));
                 samples.add(sample);

@@ -23,6 +23,7 @@ import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
@@ -98,8 +99,8 @@ class HuntTest {
         hunt.runtime = Runtimes.named(runtime);
         PlannedRun planned = PlannedRun.of(hunt.settings().episode(ScenarioFile.parse("s", "name: s")))
                 .withFollowUp(FollowUp.REPORT);
-        RunExecutor executor =
-                new EpisodeExecutor(new OngoingRuns(), Baseline.NONE, new ResultFile(folder), 1, (run, result) -> {});
+        RunExecutor executor = new EpisodeExecutor(
+                new OngoingRuns(RunReporter::new), Baseline.NONE, new ResultFile(folder), 1, (run, result) -> {});
         List<RunDirectory> created = new ArrayList<>();
 
         assertThatThrownBy(() -> executor.execute(planned, directory -> {
@@ -113,8 +114,8 @@ class HuntTest {
     @Test
     void aViolationCountsAlthoughItsFilesCannotBeCompleted() {
         PlannedRun planned = PlannedRun.of(hunt.settings().episode(ScenarioFile.parse("s", "name: s")));
-        EpisodeExecutor executor =
-                new EpisodeExecutor(new OngoingRuns(), Baseline.NONE, new ResultFile(folder), 1, (run, result) -> {
+        EpisodeExecutor executor = new EpisodeExecutor(
+                new OngoingRuns(RunReporter::new), Baseline.NONE, new ResultFile(folder), 1, (run, result) -> {
                     throw new RunException("the disk is full");
                 });
         Path history = Path.of(System.getProperty("sunder.home"), "histories/examples/duplicate.jsonl");

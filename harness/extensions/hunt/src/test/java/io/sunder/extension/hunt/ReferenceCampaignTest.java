@@ -31,6 +31,7 @@ import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
@@ -148,7 +149,8 @@ class ReferenceCampaignTest {
                 chosen,
                 ImageSettings.none())));
         reference.ifPresent(target -> campaign.reference(new Reference(target, directory.resolve(cache))));
-        return campaign.run(new ParallelRunner(new OngoingRuns(), executor, nanos::get), (attempt, result) -> {});
+        return campaign.run(
+                new ParallelRunner(new OngoingRuns(RunReporter::new), executor, nanos::get), (attempt, result) -> {});
     }
 
     private RunSummary result(PlannedRun attempt, List<ViolationGroup> groups) {

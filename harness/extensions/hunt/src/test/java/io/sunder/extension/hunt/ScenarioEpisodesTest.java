@@ -17,6 +17,7 @@ import io.sunder.harness.error.UsageException;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
@@ -216,13 +217,13 @@ class ScenarioEpisodesTest {
         RunExecutor failing = (planned, created) -> {
             throw exited;
         };
-        try (Hunt hunt = Hunt.open(settings(COPY), new OngoingRuns(), Console.silent())) {
-            ParallelRunner runner = new ParallelRunner(new OngoingRuns(), failing, System::nanoTime);
+        try (Hunt hunt = Hunt.open(settings(COPY), new OngoingRuns(RunReporter::new), Console.silent())) {
+            ParallelRunner runner = new ParallelRunner(new OngoingRuns(RunReporter::new), failing, System::nanoTime);
             assertThatThrownBy(() -> hunt.run(runner, failing, () -> false)).isSameAs(exited);
         }
         assertThat(new ResultFile(folder).read()).isEmpty();
 
-        Hunt.open(settings(COPY.replace("./copy", "./corrected")), new OngoingRuns(), Console.silent())
+        Hunt.open(settings(COPY.replace("./copy", "./corrected")), new OngoingRuns(RunReporter::new), Console.silent())
                 .close();
     }
 

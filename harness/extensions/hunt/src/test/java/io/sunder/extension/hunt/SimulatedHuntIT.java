@@ -17,6 +17,7 @@ import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.ScheduleFile;
@@ -84,7 +85,7 @@ class SimulatedHuntIT {
         assertThat(shrunk.cluster().defaults()).as(text).isEqualTo(Defaults.KAFKA);
         assertThat(text).contains("# non-default settings in the scenario: ", "auto.create.topics.enable=false");
 
-        ParallelRunner runner = new ParallelRunner(new OngoingRuns());
+        ParallelRunner runner = new ParallelRunner(new OngoingRuns(RunReporter::new));
         RunSummary again =
                 runner.sample(episode.plan(shrunk, folder.resolve("again"))).orElseThrow();
         assertThat(again.violations()).containsKey(AnomalyKind.LOST_WRITE.json());
@@ -94,7 +95,7 @@ class SimulatedHuntIT {
     void aFailingCampaignLeavesAShrunkScenario() throws IOException, InterruptedException {
         assumeTrue(SimulatorJdk.find().isPresent(), SimulatorJdk::advice);
         Path file = Files.writeString(folder.resolve("lossy.yaml"), LOSSY);
-        OngoingRuns runs = new OngoingRuns();
+        OngoingRuns runs = new OngoingRuns(RunReporter::new);
         ResultListener stopBeforeRealNodes = new ResultListener() {
             @Override
             public void completed(PlannedRun planned, RunSummary result) {}
@@ -137,7 +138,7 @@ class SimulatedHuntIT {
         List<RunSummary> results = new CopyOnWriteArrayList<>();
         PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         try (Console console = new Console(discarded, false, false, 200);
-                Hunt hunt = Hunt.open(settings, new OngoingRuns(), console)) {
+                Hunt hunt = Hunt.open(settings, new OngoingRuns(RunReporter::new), console)) {
             hunt.run(() -> shrunkRun(results).isPresent() || results.size() >= MAX_EPISODES, results::add);
         }
         return shrunkRun(results).orElseThrow(() -> new AssertionError("nothing was found and shrunk: " + results));

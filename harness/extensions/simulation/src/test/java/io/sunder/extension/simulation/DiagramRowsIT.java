@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sunder.harness.cli.Browser;
-import io.sunder.harness.runner.ReportFile;
+import io.sunder.harness.report.ReportFile;
 import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;

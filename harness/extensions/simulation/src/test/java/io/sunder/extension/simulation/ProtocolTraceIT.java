@@ -2,9 +2,9 @@ package io.sunder.extension.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.report.SimulationRecord;
 import io.sunder.harness.run.RecordedTraces;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.runner.replay.SimulationRecord;
 import io.sunder.histories.trace.TraceFile;
 import java.io.IOException;
 import java.nio.file.Path;

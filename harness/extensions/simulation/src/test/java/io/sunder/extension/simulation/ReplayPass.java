@@ -1,6 +1,7 @@
 package io.sunder.extension.simulation;
 
 import io.sunder.extension.simulation.runtime.SimulationWorker;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
@@ -28,7 +29,7 @@ public final class ReplayPass {
     /** A finished run. It has either a verdict, or the message of the simulator's failure. */
     public record Run(RunDirectory directory, Optional<Verdict> verdict, String failure) {}
 
-    private final OngoingRuns runs = new OngoingRuns();
+    private final OngoingRuns runs = new OngoingRuns(RunReporter::new);
     private final String name;
     private final Path store;
     private final String marker;

@@ -1,9 +1,9 @@
 package io.sunder.extension.simulation;
 
 import io.sunder.extension.simulation.ReplayPass.Run;
-import io.sunder.harness.report.ReplayComparison;
-import io.sunder.harness.report.SimulationRecord;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.runner.replay.ReplayComparison;
+import io.sunder.harness.runner.replay.SimulationRecord;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.CompletionCounts;
 import io.sunder.histories.verdict.Verdict.Outcome;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
@@ -78,7 +79,7 @@ class SimulatedStartIT {
                 RunSettings.DEFAULT_READY_TIMEOUT,
                 Runtimes.named("simulation"),
                 ImageSettings.none());
-        return new ScenarioRunner(settings, Console.silent(), new Interruption(), Clock.system())
+        return new ScenarioRunner(settings, Console.silent(), new Interruption(), Clock.system(), new RunReporter())
                 .execute(Instant.now());
     }
 }

@@ -13,14 +13,15 @@ import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.report.ReplayComparison;
-import io.sunder.harness.report.SimulationRecord;
-import io.sunder.harness.report.SimulationTotals;
+import io.sunder.harness.report.ReportFile;
+import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.runner.OngoingRuns;
-import io.sunder.harness.runner.ReportFile;
+import io.sunder.harness.runner.replay.ReplayComparison;
+import io.sunder.harness.runner.replay.SimulationRecord;
+import io.sunder.harness.runner.replay.SimulationTotals;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.check.HistoryCheck;
@@ -106,7 +107,7 @@ class SimulatedReplayTest {
         RunSummary result = Results.of("s", 7, status, status == Status.INVALID ? Map.of("lost-write", 1L) : Map.of())
                 .movedTo(replay.toString());
         reproduction.replay(
-                new ParallelRunner(new OngoingRuns(), (attempt, created) -> result, System::nanoTime),
+                new ParallelRunner(new OngoingRuns(RunReporter::new), (attempt, created) -> result, System::nanoTime),
                 saved.plan(saved.exactScenario().orElseThrow(), store));
         return reproduction;
     }

@@ -4,9 +4,9 @@ import static io.sunder.extension.application.check.ApplicationRun.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.extension.application.check.ApplicationRun;
+import io.sunder.harness.cluster.incident.BrokerLogs;
 import io.sunder.harness.diagnosis.Signatures;
 import io.sunder.harness.diagnosis.ViolationGroup;
-import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.report.ReportPreparation;
 import io.sunder.harness.report.RunReport;
 import io.sunder.histories.check.HistoryCheck;

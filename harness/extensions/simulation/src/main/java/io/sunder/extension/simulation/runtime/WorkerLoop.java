@@ -2,8 +2,8 @@ package io.sunder.extension.simulation.runtime;
 
 import io.sunder.extension.simulation.runtime.WorkerMessage.Kind;
 import io.sunder.harness.error.ScenarioException;
-import io.sunder.harness.report.SimulationRecord;
-import io.sunder.harness.report.SimulationTotals;
+import io.sunder.harness.runner.replay.SimulationRecord;
+import io.sunder.harness.runner.replay.SimulationTotals;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.SunderException;
 import io.sunder.simulator.SimulatorJvm;

@@ -1,6 +1,6 @@
 package io.sunder.extension.simulation.runtime;
 
-import io.sunder.harness.report.SimulationTotals;
+import io.sunder.harness.runner.replay.SimulationTotals;
 
 /** A message from a worker, sent as a line of JSON. */
 public record WorkerMessage(Kind kind, String text) {
