@@ -66,7 +66,7 @@ public final class Campaign {
     private Supplier<List<String>> skipped = List::of;
     private Consumer<ClusterRuntime> preparation = runtime -> {};
     private RunConfigurer configurer = (source, text, store) -> new RunSettings(
-            ScenarioFile.parse(source, text), text, store, new LinkEngine.Auto(), RunSettings.DEFAULT_READY_TIMEOUT);
+            ScenarioFile.parse(source, text), store, new LinkEngine.Auto(), RunSettings.DEFAULT_READY_TIMEOUT);
 
     /** Decides how a scenario is run. The campaign sets only the seed. */
     @FunctionalInterface

@@ -12,7 +12,7 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.ClusterRuntime;
-import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import java.nio.file.Path;
@@ -123,9 +123,11 @@ final class CampaignSources {
 
     PlannedRun plan(RunKey planned) {
         RunSettings settings = Objects.requireNonNull(byName.get(planned.scenario()));
-        Scenario seeded = settings.scenario().withSeed(planned.seed());
-        String text = "# as run by a campaign of 'sunder run'\n" + settings.text();
-        return new PlannedRun(planned, settings.withScenario(seeded, text));
+        ScenarioDocument seeded = settings.scenario().document().with("seed", planned.seed());
+        return new PlannedRun(
+                planned,
+                settings.withScenario(seeded.withHeading("as run by a campaign of 'sunder run'")
+                        .compile()));
     }
 
     private void collectProblem(Runnable step) {

@@ -34,7 +34,7 @@ class JobIdentityTest {
         String text = "{name: calm, " + keys + "}";
         return JobIdentity.of(RuntimeChoice.NONE
                 .on(Runtimes.named(runtime))
-                .settings(ScenarioFile.parse("calm.yaml", text), text, Path.of(""), RunSettings.DEFAULT_READY_TIMEOUT));
+                .settings(ScenarioFile.parse("calm.yaml", text), Path.of(""), RunSettings.DEFAULT_READY_TIMEOUT));
     }
 
     @ParameterizedTest

@@ -156,7 +156,7 @@ final class CampaignRun {
     private RunSettings settings(String source, String text, Path store) {
         Scenario scenario = options.parse(source, text);
         try {
-            RunSettings settings = options.runtime.settings(scenario, text, store);
+            RunSettings settings = options.runtime.settings(scenario, store);
             settings.cluster();
             return settings;
         } catch (IllegalArgumentException e) {

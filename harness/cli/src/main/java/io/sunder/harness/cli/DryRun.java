@@ -54,7 +54,7 @@ final class DryRun {
 
     private void checkOne(String source) {
         String text = ScenarioLibrary.resolve(source);
-        RunSettings settings = debug.applyTo(options.settings(options.parse(source, text), text));
+        RunSettings settings = debug.applyTo(options.settings(options.parse(source, text)));
         boolean inEffect = validate(source, settings);
         String name = settings.scenario().name();
         String first = sourceByName.putIfAbsent(name, source);

@@ -29,6 +29,7 @@ import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioSecrets;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Warning.Advice;
@@ -171,9 +172,9 @@ final class ReplayCommand implements Callable<Integer> {
                         number < times
                                 && reproduction.replays().stream().limit(1).allMatch(RunSummary::hasVerdict);
                         number++) {
-                    RunSettings settings = saved.plan(
-                                    scenario.withSeed(scenario.seed() + number), options.store.directory)
-                            .settings();
+                    RunSettings settings = saved.plan(scenario, options.store.directory)
+                            .settings()
+                            .withSeed(scenario.seed() + number);
                     PlannedRun planned = PlannedRun.of(debug.applyTo(settings.withUnmodifiedTarget(target.getKey())));
                     reproduction
                             .replay(runner, planned.withFollowUp(FollowUp.REPORT))
@@ -195,9 +196,9 @@ final class ReplayCommand implements Callable<Integer> {
         Scenario scenario = saved.exactScenario().orElseGet(() -> saved.scenario(options.exact));
         boolean variesSeed =
                 saved.runtime().replaysExactly() && saved.exactScenario().isEmpty();
-        PlannedRun planned = saved.plan(
-                variesSeed ? scenario.withSeed(scenario.seed() + number - 1) : scenario, options.store.directory);
-        return PlannedRun.of(debug.applyTo(planned.settings())).withFollowUp(FollowUp.REPORT);
+        RunSettings settings = saved.plan(scenario, options.store.directory).settings();
+        return PlannedRun.of(debug.applyTo(variesSeed ? settings.withSeed(scenario.seed() + number - 1) : settings))
+                .withFollowUp(FollowUp.REPORT);
     }
 
     private static void saveConfirmation(SavedRun saved, Reproduction reproduction, Console console) {
@@ -268,10 +269,13 @@ final class ReplayCommand implements Callable<Integer> {
         @Mixin
         RuntimeOptions runtime = new RuntimeOptions();
 
+        Overrides overrides() {
+            return Overrides.NONE.properties("--property", NameValue.map(properties));
+        }
+
         SavedRun open() {
-            Overrides overrides = Overrides.NONE.properties("--property", NameValue.map(properties));
-            SavedRun saved = SavedRun.open(run, store.directory, trust.policy(), overrides);
-            saved.schedule().concrete().requireSecrets();
+            SavedRun saved = SavedRun.open(run, store.directory, trust.policy(), overrides());
+            ScenarioSecrets.require(saved.schedule().concrete());
             RuntimeChoice choice = runtime.choice();
             return saved.with(choice.on(choice.runtime()
                     .orElseGet(() -> Runtimes.forRepeating(

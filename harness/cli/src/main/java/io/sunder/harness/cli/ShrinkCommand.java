@@ -12,7 +12,6 @@ import io.sunder.harness.campaign.shrink.ShrinkListener;
 import io.sunder.harness.campaign.shrink.ShrinkReport;
 import io.sunder.harness.campaign.shrink.ShrinkResult;
 import io.sunder.harness.campaign.shrink.ShrinkTask;
-import io.sunder.harness.campaign.shrink.WrittenScenario;
 import io.sunder.harness.cli.ReplayCommand.ReplayOptions;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
@@ -27,6 +26,7 @@ import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.verdict.AnomalySelector;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -214,8 +214,8 @@ final class ShrinkCommand implements Callable<Integer> {
         int jobs = Runtimes.findForExactReplay()
                 .map(runtime -> runtime.parallelism().orElse(1))
                 .orElse(1);
-        Optional<WrittenScenario> written =
-                options.exact ? Optional.empty() : WrittenScenario.of(saved, options.trust.policy());
+        Optional<Scenario> written =
+                options.exact ? Optional.empty() : saved.written(options.trust.policy(), options.overrides());
         return new ShrinkTask(saved, written, anomalies.get(0), options.exact, times, jobs);
     }
 

@@ -14,7 +14,6 @@ import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.RunItem;
 import io.sunder.harness.diagnosis.ViolationGroup;
-import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.yaml.SecretSettings;
@@ -26,14 +25,12 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.runner.ScenarioRunner;
 import io.sunder.harness.runtime.ClusterRuntime;
-import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.history.SunderException;
-import io.sunder.histories.verdict.Printable;
 import io.sunder.workloads.time.Clock;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,9 +76,6 @@ final class SingleRun {
         }
     }
 
-    /** A scenario's text, and the run that results from it and the options. */
-    private record ResolvedScenario(String text, RunSettings settings) {}
-
     SingleRun(CommandSpec command, String scenario, RunOptions options, Options own, VerbosityOptions verbosity) {
         this.command = command;
         this.scenario = scenario;
@@ -95,25 +89,30 @@ final class SingleRun {
         if (own.watch) {
             return watch(known);
         }
-        ResolvedScenario resolved = resolve(ScenarioLibrary.resolve(scenario));
+        RunSettings settings = resolve(ScenarioLibrary.resolve(scenario));
         if (own.print) {
-            DryRun.validate(scenario, resolved.settings);
-            Scenario effective = resolved.settings.scenario();
-            // Prefer the original text, which has the author's comments.
-            System.out.print(describes(resolved.text, effective) ? resolved.text : ScenarioWriter.text(effective));
+            DryRun.validate(scenario, settings);
+            System.out.print(printed(settings.scenario()));
             return ExitCode.VALID;
         }
-        resolved.settings.runtime().expectFewRuns();
+        settings.runtime().expectFewRuns();
         Interruption stop = new Interruption();
         try (Console console = verbosity.open();
                 GracefulShutdown shutdown = new GracefulShutdown(stop)) {
-            return execute(resolved, known, console, stop, shutdown);
+            return execute(settings, known, console, stop, shutdown);
         }
     }
 
-    private ResolvedScenario resolve(String text) {
-        RunSettings settings = options.settings(options.parse(scenario, text), asRun(text));
-        return new ResolvedScenario(text, own.debug.applyTo(settings));
+    private RunSettings resolve(String text) {
+        Scenario parsed = options.parse(scenario, text);
+        return own.debug.applyTo(options.settings(own.print ? parsed : asRun(parsed)));
+    }
+
+    /** Omits what a recorded schedule says about its run, such as the runtime, because only a replay uses that. */
+    private static String printed(Scenario scenario) {
+        return scenario.document().at("run").isPresent()
+                ? ScenarioWriter.text(scenario)
+                : scenario.document().uneditedText().orElseGet(() -> ScenarioWriter.file(scenario));
     }
 
     /** Runs the scenario now and after each save, until a signal arrives. A save does not abort the current run. */
@@ -154,29 +153,16 @@ final class SingleRun {
         return file;
     }
 
-    /**
-     * Returns whether the text still describes the run: no option has changed the scenario, and the text does not
-     * record the runtime and link engine of an earlier run, which only a replay uses.
-     */
-    private boolean describes(String text, Scenario effective) {
-        try {
-            return ScenarioFile.parse(scenario, text).equals(effective) && !RecordedSchedule.isRecorded(scenario, text);
-        } catch (ScenarioException e) {
-            return false; // the text is valid only with the options, such as more brokers
-        }
-    }
-
     /** Runs the scenario. The output and the exit code are produced here, before a signal may end the JVM. */
     private int execute(
-            ResolvedScenario resolved, Baseline known, Console console, Interruption stop, GracefulShutdown shutdown)
+            RunSettings settings, Baseline known, Console console, Interruption stop, GracefulShutdown shutdown)
             throws InterruptedException {
-        RunSettings settings = resolved.settings;
         console.detail("scenario  " + settings.scenario().name() + " on "
                 + settings.cluster().target() + ", seed " + settings.scenario().seed());
         own.debug.announce(console);
         try {
             RunReporter reporter = new RunReporter(console, (decided, decision) -> {
-                printVerdict(resolved, decided, decision, known, console);
+                printVerdict(settings, decided, decision, known, console);
                 shutdown.exitWith(ExitCode.of(decision));
             });
             RunResult result = new ScenarioRunner(settings, console, stop, Clock.system(), reporter)
@@ -205,12 +191,12 @@ final class SingleRun {
     }
 
     private void printVerdict(
-            ResolvedScenario resolved, RunResult result, Decision decision, Baseline known, Console console) {
-        Scenario tested = resolved.settings.scenario();
+            RunSettings settings, RunResult result, Decision decision, Baseline known, Console console) {
+        Scenario tested = settings.scenario();
         RunOutput output = new RunOutput(console, result, decision);
-        ReproducedBug.of(scenario, resolved.text).ifPresent(bug -> output.reproducing(bug, result.directory()));
+        ReproducedBug.of(settings.scenario().document()).ifPresent(bug -> output.reproducing(bug, result.directory()));
         if (console.isVerbose()) { // lists the findings by cause, as a campaign does
-            RunSummary listed = RunSummary.of(PlannedRun.of(resolved.settings).key(), tested.expected(), result);
+            RunSummary listed = RunSummary.of(PlannedRun.of(settings).key(), tested.expected(), result);
             FindingSummary.of(List.of(listed.against(known)), known).lines().forEach(console::detail);
         }
         output.expecting(tested.expected())
@@ -218,12 +204,15 @@ final class SingleRun {
                 .printVerdict();
     }
 
-    /** Prepends the command line to the scenario's text, so that the run directory records what was run. */
-    private String asRun(String text) {
+    /** Prepends the command line to the scenario, so that the run directory records what was run. */
+    private Scenario asRun(Scenario parsed) {
         List<String> arguments = command.commandLine().getParseResult().originalArgs().stream()
                 .map(SecretSettings::masked)
-                .map(Printable::line)
                 .toList();
-        return arguments.isEmpty() ? text : "# as run by: sunder " + String.join(" ", arguments) + "\n" + text;
+        return arguments.isEmpty()
+                ? parsed
+                : parsed.document()
+                        .withHeading("as run by: sunder " + String.join(" ", arguments))
+                        .compile();
     }
 }

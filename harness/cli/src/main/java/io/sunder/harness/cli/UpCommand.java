@@ -17,7 +17,6 @@ import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.runner.ScenarioRunner;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.workloads.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,7 +90,7 @@ final class UpCommand implements Callable<Integer> {
         try (console;
                 GracefulShutdown shutdown = new GracefulShutdown(stop);
                 UpListener listener = new UpListener(written, program, console, stop, Clock.system())) {
-            RunSettings settings = options.settings(listener.scenario(), ScenarioWriter.text(listener.scenario()));
+            RunSettings settings = options.settings(listener.scenario());
             Console plain = console.withoutLiveStatus();
             RunReporter reporter = new RunReporter(plain, (decided, decision) -> {
                 RunOutput output = new RunOutput(console, decided, decision);

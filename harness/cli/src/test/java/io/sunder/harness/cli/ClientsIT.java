@@ -15,7 +15,6 @@ import io.sunder.harness.runner.ReusableCluster;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.UnknownReason;
@@ -88,7 +87,7 @@ public class ClientsIT {
             String text = "name: clients";
             cluster = Optional.of(new ReusableCluster(
                     ScheduleFile.replaySettings(
-                            Map.of("ready-timeout", "3m"), ScenarioFile.parse("clients", text), text, folder),
+                            Map.of("ready-timeout", "3m"), ScenarioFile.parse("clients", text), folder),
                     new OngoingRuns(RunReporter::new),
                     RunDirectory.create(folder, "cluster", Instant.now())));
         }
@@ -210,16 +209,21 @@ public class ClientsIT {
     /** No send may time out: librdkafka then takes a new epoch, and can write a record twice (see the track record). */
     private Verdict play(String text, String client, boolean idempotent) throws InterruptedException {
         Scenario written = ScenarioFile.parse("test", text);
-        Scenario scenario = written.withWorkload(written.workload()
-                .with(Workload.CLIENT, client)
-                .with(Workload.RATE, 50)
-                .with(Workload.PRODUCERS, 2)
-                .with(Workload.CONSUMERS, 1)
-                .with(
-                        Workload.PRODUCER,
-                        Map.of("enable.idempotence", String.valueOf(idempotent), "delivery.timeout.ms", "120000")));
-        RunSettings settings = ScheduleFile.replaySettings(
-                Map.of("ready-timeout", "3m"), scenario, ScenarioWriter.text(scenario), folder);
+        Scenario scenario = written.document()
+                .withWorkload(written.workload()
+                        .with(Workload.CLIENT, client)
+                        .with(Workload.RATE, 50)
+                        .with(Workload.PRODUCERS, 2)
+                        .with(Workload.CONSUMERS, 1)
+                        .with(
+                                Workload.PRODUCER,
+                                Map.of(
+                                        "enable.idempotence",
+                                        String.valueOf(idempotent),
+                                        "delivery.timeout.ms",
+                                        "120000")))
+                .compile();
+        RunSettings settings = ScheduleFile.replaySettings(Map.of("ready-timeout", "3m"), scenario, folder);
         return new OngoingRuns(RunReporter::new)
                 .execute(settings, created -> {})
                 .verdict();

@@ -49,8 +49,7 @@ class FalseGreensIT {
     static void startBroker() {
         String text = "{name: one, target: target-broker, brokers: 1, topics: [{name: unused, replication-factor: 1}]}";
         cluster = new ReusableCluster(
-                new RunSettings(
-                        ScenarioFile.parse("one", text), text, clusterDirectory, new LinkEngine.Embedded(), LIMIT),
+                new RunSettings(ScenarioFile.parse("one", text), clusterDirectory, new LinkEngine.Embedded(), LIMIT),
                 new OngoingRuns(RunReporter::new),
                 RunDirectory.create(clusterDirectory, "first", Instant.now()));
         admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));

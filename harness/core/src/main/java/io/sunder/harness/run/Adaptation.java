@@ -8,17 +8,16 @@ import io.sunder.harness.run.plan.Mismatch;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.histories.history.WorkloadWitness;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -34,24 +33,35 @@ public final class Adaptation {
      */
     public static Scenario of(Scenario scenario, Consumer<String> notes) {
         Capabilities cluster = ScenarioCapabilities.of(scenario);
-        Scenario adapted = remedy(scenario, Validation.ofCluster(scenario, cluster), notes);
-        Map<String, String> properties = adapted.cluster().properties();
-        int written = adapted.cluster().brokers();
+        ScenarioDocument edited = remedy(scenario.inFull(), Validation.ofCluster(scenario, cluster), notes);
+        Scenario nodes = withoutFaults(edited);
+        int written = nodes.cluster().brokers();
+        Map<String, String> properties = nodes.cluster().properties();
         int brokers = cluster.target()
                 .existingCluster()
                 .map(running -> running.brokers(properties).size())
                 .orElse(written);
         if (brokers != written) {
             notes.accept("brokers: " + brokers + ", not " + written);
-            adapted = withBrokers(adapted, brokers);
+            edited = withBrokers(edited, nodes, brokers);
+            nodes = withoutFaults(edited);
         }
-        if (canReadFromFollowers(scenario) && !canReadFromFollowers(adapted)) {
+        if (canReadFromFollowers(scenario) && !canReadFromFollowers(nodes)) {
             notes.accept("the workload log, because no follower can serve the consumers");
-            adapted = adapted.withWorkload(new WorkloadSettings(
-                    Workload.byDefault(), adapted.workload().values()));
+            edited = edited.withWorkload(
+                    new WorkloadSettings(Workload.byDefault(), nodes.workload().values()));
         }
-        adapted = withSupportedFaults(adapted, notes);
-        return remedy(adapted, new RunParts().validate(adapted, cluster), notes);
+        List<FaultSpec> faults = supportedFaults(scenario, ScenarioCapabilities.of(nodes), notes);
+        edited = edited.withSchedule(
+                scenario.schedule().withFaults(faults), scenario.limits().time());
+        Scenario adapted = remedy(edited, new RunParts().validate(edited.compile(), cluster), notes)
+                .compile();
+        return adapted.equals(scenario) ? scenario : adapted;
+    }
+
+    /** The faults may still name nodes that have been removed. */
+    private static Scenario withoutFaults(ScenarioDocument document) {
+        return document.without("faults").without("nodes").compile();
     }
 
     private static boolean canReadFromFollowers(Scenario scenario) {
@@ -60,8 +70,9 @@ public final class Adaptation {
                 && scenario.topics().stream().anyMatch(topic -> topic.replicationFactor() > 1);
     }
 
-    private static Scenario remedy(Scenario scenario, List<Mismatch> mismatches, Consumer<String> notes) {
-        Scenario adapted = scenario;
+    private static ScenarioDocument remedy(
+            ScenarioDocument document, List<Mismatch> mismatches, Consumer<String> notes) {
+        ScenarioDocument adapted = document;
         for (Mismatch.Remedy remedy :
                 mismatches.stream().flatMap(one -> one.remedy().stream()).toList()) {
             notes.accept(remedy.note());
@@ -70,19 +81,14 @@ public final class Adaptation {
         return adapted;
     }
 
-    static Scenario withoutProperties(Scenario scenario, Predicate<String> names) {
-        Map<String, String> properties = new HashMap<>(scenario.cluster().properties());
-        properties.keySet().removeIf(names);
-        return scenario.withCluster(scenario.cluster().withProperties(properties));
-    }
-
-    /** Drops the properties and the replicas of the brokers that are removed. */
-    static Scenario withBrokers(Scenario scenario, int brokers) {
+    /** Drops the properties and the replicas of the brokers that are removed from a scenario. */
+    static ScenarioDocument withBrokers(ScenarioDocument document, Scenario scenario, int brokers) {
         int written = scenario.cluster().brokers();
-        Scenario resized = withoutProperties(
-                scenario,
-                name -> IntStream.rangeClosed(brokers + 1, written).anyMatch(removed -> name.endsWith("@" + removed)));
-        return resized.withCluster(resized.cluster().withBrokers(brokers))
+        return document.with("brokers", brokers)
+                .withoutKeys(
+                        "properties",
+                        name -> IntStream.rangeClosed(brokers + 1, written)
+                                .anyMatch(removed -> name.endsWith("@" + removed)))
                 .withTopics(scenario.topics().stream()
                         .map(topic -> brokers < written
                                 ? topic.withReplicationFactor(Math.min(brokers, topic.replicationFactor()))
@@ -90,8 +96,7 @@ public final class Adaptation {
                         .toList());
     }
 
-    static Scenario withSupportedFaults(Scenario scenario, Consumer<String> notes) {
-        Capabilities cluster = ScenarioCapabilities.of(scenario);
+    static List<FaultSpec> supportedFaults(Scenario scenario, Capabilities cluster, Consumer<String> notes) {
         List<FaultSpec> faults = new ArrayList<>();
         Duration limit = scenario.limits().time();
         for (FaultSpec spec : scenario.faults()) {
@@ -114,6 +119,6 @@ public final class Adaptation {
                     scenario,
                     List.of(new Mismatch("the target supports none of its faults; use faults of the kind 'run'")));
         }
-        return scenario.withFaults(faults);
+        return faults;
     }
 }

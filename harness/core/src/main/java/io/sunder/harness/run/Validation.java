@@ -205,21 +205,21 @@ public final class Validation {
                 found.add(new Mismatch(
                         "the target does not support the property " + name,
                         "without the property " + name,
-                        one -> Adaptation.withoutProperties(one, name::equals)));
+                        one -> one.without("properties." + name)));
             }
         }
         if (target.existingCluster().isPresent() && !settings.features().isEmpty()) {
             found.add(new Mismatch(
                     "its 'features' would modify an existing cluster",
                     "without its features",
-                    one -> one.withCluster(one.cluster().withoutFeatures())));
+                    one -> one.without("features")));
         }
         int max = target.file().map(TargetFile::maxBrokers).orElse(Integer.MAX_VALUE);
         if (settings.brokers() > max) {
             found.add(new Mismatch(
                     "it has " + settings.brokers() + " brokers, but the target supports at most " + max,
                     "brokers: " + max + ", not " + settings.brokers(),
-                    one -> Adaptation.withBrokers(one, max)));
+                    one -> Adaptation.withBrokers(one, scenario, max)));
         }
         if (!settings.security().equals(Security.NONE) && !cluster.has(Capability.MANAGED_KAFKA)) {
             found.add(new Mismatch("its 'security' needs " + Capability.MANAGED_KAFKA.description()));
@@ -246,7 +246,8 @@ public final class Validation {
                                     ? new Mismatch(
                                             problem,
                                             "without " + spec.id(),
-                                            one -> Adaptation.withSupportedFaults(one, note -> {}))
+                                            one -> one.withFaults(
+                                                    Adaptation.supportedFaults(scenario, cluster, _ -> {})))
                                     : new Mismatch(problem)));
         }
         for (ScheduleEntry entry : scenario.schedule().entries()) {

@@ -1,8 +1,7 @@
 package io.sunder.harness.scenario;
 
-import io.sunder.harness.broker.BootstrapTarget;
 import io.sunder.harness.broker.BuiltInBroker;
-import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.histories.history.ContractJson;
 import java.util.ArrayList;
@@ -12,27 +11,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Changes to a scenario's YAML tree, such as those of command-line options. {@link ScenarioFile} applies them before
- * it reads any value, so the result is that of an edited file: what is derived from a value follows it, and what does
- * not fit it is an error. Immutable.
- *
- * <p>Each change has an origin, such as {@code --brokers}, which its errors name. Changes apply in their order.
+ * Edits of a {@link ScenarioDocument} that the user has asked for, such as those of command-line options. Each has an
+ * origin, such as {@code --brokers}, which its errors name. They apply in their order. Immutable.
  */
 public final class Overrides {
+
     /** Changes nothing. */
     public static final Overrides NONE = new Overrides(List.of());
 
-    private static final List<String> PROPERTIES = List.of("properties");
-    private static final List<String> LOGIN_PROPERTIES = List.of("target", "client");
-
     private final List<Change> changes;
 
-    private record Change(String origin, UnaryOperator<YamlValue> edit) {}
+    private record Change(String origin, UnaryOperator<ScenarioDocument> edit) {}
 
     private Overrides(List<Change> changes) {
         this.changes = changes;
@@ -43,148 +38,115 @@ public final class Overrides {
     }
 
     /**
-     * Sets a value, as in {@code set("--rate", 50, "workload", "rate")}.
-     *
-     * @param value a scalar or a duration, or a list or map of such values
+     * Sets a value as {@link ScenarioDocument#with} does, as in {@code set("--rate", "workload.rate", 50)}. Whoever
+     * overrides a key such as {@code rate} asks for its effect, so it is taken off the unchecked settings.
      */
-    public Overrides set(String origin, Object value, String... keys) {
-        return and(origin, root -> checking(keys[keys.length - 1], root, origin).with(List.of(keys), value, origin));
+    public Overrides set(String origin, String path, Object value) {
+        return and(origin, document -> {
+            List<String> unchecked = new ArrayList<>(document.words(UncheckedSettings.KEY));
+            boolean removed =
+                    unchecked.removeIf(path.replaceFirst("^workload\\.(producer\\.|consumer\\.)?", "")::equals);
+            return (removed ? document.with(UncheckedSettings.KEY, unchecked) : document).with(path, value);
+        });
     }
 
     /** Like {@link #set}, but changes nothing if the value is empty. */
-    public Overrides setIfGiven(String origin, Optional<?> value, String... keys) {
-        return value.map(given -> set(origin, given, keys)).orElse(this);
+    public Overrides setIfGiven(String origin, String path, Optional<?> value) {
+        return value.map(given -> set(origin, path, given)).orElse(this);
     }
 
-    /** Replaces the target. The client properties of an existing cluster are kept for another existing cluster. */
+    /** See {@link ScenarioDocument#withTarget}. */
     public Overrides target(String origin, String target) {
-        return and(
-                origin,
-                root -> target.startsWith(BootstrapTarget.PREFIX)
-                                && root.at(LOGIN_PROPERTIES).isPresent()
-                        ? root.with(
-                                List.of("target", "bootstrap"),
-                                target.substring(BootstrapTarget.PREFIX.length()),
-                                origin)
-                        : root.with(List.of("target"), target, origin));
+        return and(origin, document -> document.withTarget(target));
     }
 
     /** Sets node properties, and removes those that they {@linkplain ClusterSettings#replaces replace}. */
     public Overrides properties(String origin, Map<String, String> properties) {
-        if (properties.isEmpty()) {
-            return this;
-        }
-        return and(
+        Predicate<String> replaced =
+                old -> properties.keySet().stream().anyMatch(name -> ClusterSettings.replaces(name, old));
+        return properties.isEmpty()
+                ? this
+                : and(
                         origin,
-                        root -> withoutReplaced(root, LOGIN_PROPERTIES, properties.keySet(), ClusterSettings::replaces))
-                .setAll(origin, properties, PROPERTIES, ClusterSettings::replaces);
+                        document -> document.withAll("properties", properties)
+                                .withoutKeys("properties", replaced.and(old -> !properties.containsKey(old)))
+                                .withoutKeys("target.client", replaced));
     }
 
     /** Plants defects in addition to those of the scenario. The target must have them. */
     public Overrides defects(String origin, Collection<String> ids) {
-        List<String> keys = append(PROPERTIES, BuiltInBroker.DEFECT_PROPERTY);
-        return and(origin, root -> {
+        String path = "properties." + BuiltInBroker.DEFECT_PROPERTY;
+        return and(origin, document -> {
             Set<String> all = new LinkedHashSet<>();
-            root.at(keys)
+            document.at(path)
                     .ifPresent(
                             written -> all.addAll(List.of(written.text().strip().split("\\s*,\\s*", -1))));
             all.addAll(ids);
-            return root.with(keys, String.join(",", all), origin);
+            return document.with(path, String.join(",", all));
         });
     }
 
     /** Replaces the scenario's faults with random faults of these kinds. */
     public Overrides nemesis(String origin, List<String> kinds) {
-        return and(origin, root -> root.without(List.of("faults")).with(List.of("nemesis", "kinds"), kinds, origin));
+        return and(origin, document -> document.without("faults").with("nemesis.kinds", kinds));
     }
 
     /** Adds words to the scenario's {@code require}. */
     public Overrides require(String origin, List<String> words) {
-        if (words.isEmpty()) {
-            return this;
-        }
-        List<String> keys = List.of("require");
-        return and(origin, root -> {
-            List<String> all = new ArrayList<>();
-            root.at(keys).ifPresent(written -> written.oneOrList().forEach(word -> all.add(word.text())));
-            all.addAll(words);
-            return root.with(keys, all, origin);
-        });
+        return words.isEmpty() ? this : and(origin, document -> document.adding("require", words));
     }
 
     /** Sets fields of the scenario's {@code contract}, which may have them under Kafka's names. */
     public Overrides assume(String origin, Map<String, String> fields) {
-        return setAll(
-                origin, fields, List.of("contract"), (field, name) -> field.equals(ContractJson.KAFKA_NAMES.get(name)));
+        Predicate<String> replaced =
+                old -> !fields.containsKey(old) && fields.containsKey(ContractJson.KAFKA_NAMES.getOrDefault(old, old));
+        return fields.isEmpty()
+                ? this
+                : and(origin, document -> document.withAll("contract", fields).withoutKeys("contract", replaced));
     }
 
-    YamlValue applyTo(YamlValue root) {
-        YamlValue changed = root;
+    /**
+     * Compiles a document after these edits.
+     *
+     * @throws ScenarioException with all errors; it also names each origin that makes a value of the file invalid
+     */
+    public Scenario compile(ScenarioDocument written) {
+        try {
+            return applyTo(written, _ -> true).compile();
+        } catch (ScenarioException e) {
+            List<ScenarioException> errors = new ArrayList<>(e.parts());
+            for (String origin : changes.stream().map(Change::origin).distinct().toList()) {
+                Set<String> invalidAnyway = invalidPathsWithout(origin, written);
+                if (e.parts().stream()
+                        .anyMatch(error -> error.source().equals(written.root().source())
+                                && !invalidAnyway.contains(error.path()))) {
+                    errors.add(new ScenarioException(origin, "does not fit the scenario; change one of them"));
+                }
+            }
+            throw errors.size() > e.parts().size() ? new ScenarioException(errors) : e;
+        }
+    }
+
+    private Set<String> invalidPathsWithout(String origin, ScenarioDocument written) {
+        try {
+            applyTo(written, Predicate.not(origin::equals)).compile();
+            return Set.of();
+        } catch (ScenarioException e) {
+            return e.parts().stream().map(ScenarioException::path).collect(Collectors.toSet());
+        }
+    }
+
+    /** Applies the edits of some origins. */
+    ScenarioDocument applyTo(ScenarioDocument written, Predicate<String> origins) {
+        ScenarioDocument edited = written;
         for (Change change : changes) {
-            changed = change.edit.apply(changed);
+            edited = origins.test(change.origin) ? change.edit.apply(edited.editedBy(change.origin)) : edited;
         }
-        return changed;
+        return edited.editedBy(written.root().source());
     }
 
-    List<String> origins() {
-        return changes.stream().map(Change::origin).distinct().toList();
-    }
-
-    Overrides without(String origin) {
-        return new Overrides(
-                changes.stream().filter(change -> !change.origin.equals(origin)).toList());
-    }
-
-    /** Sets entries of a mapping. {@code replaces} tests whether a new name replaces a written one. */
-    private Overrides setAll(
-            String origin, Map<String, String> entries, List<String> keys, BiPredicate<String, String> replaces) {
-        if (entries.isEmpty()) {
-            return this;
-        }
-        return and(origin, root -> {
-            YamlValue changed = withoutReplaced(root, keys, entries.keySet(), replaces);
-            for (Map.Entry<String, String> entry : entries.entrySet()) {
-                changed = changed.with(append(keys, entry.getKey()), entry.getValue(), origin);
-            }
-            return changed;
-        });
-    }
-
-    /** Takes a key such as {@code rate} off the unchecked settings, since whoever overrides it asks for its effect. */
-    private static YamlValue checking(String name, YamlValue root, String origin) {
-        List<String> keys = List.of(UncheckedSettings.KEY);
-        List<String> names = root.at(keys).filter(YamlValue::isList).stream()
-                .flatMap(list -> list.list().stream())
-                .map(YamlValue::text)
-                .toList();
-        return names.contains(name)
-                ? root.with(
-                        keys,
-                        names.stream().filter(other -> !other.equals(name)).toList(),
-                        origin)
-                : root;
-    }
-
-    private static YamlValue withoutReplaced(
-            YamlValue root, List<String> keys, Set<String> names, BiPredicate<String, String> replaces) {
-        Set<String> written = root.at(keys)
-                .filter(YamlValue::isMap)
-                .map(mapping -> mapping.map().keySet())
-                .orElse(Set.of());
-        YamlValue changed = root;
-        for (String old : written) {
-            if (names.stream().anyMatch(name -> replaces.test(name, old))) {
-                changed = changed.without(append(keys, old));
-            }
-        }
-        return changed;
-    }
-
-    private Overrides and(String origin, UnaryOperator<YamlValue> edit) {
-        return new Overrides(append(changes, new Change(origin, edit)));
-    }
-
-    private static <T> List<T> append(List<T> list, T last) {
-        return Stream.concat(list.stream(), Stream.of(last)).toList();
+    private Overrides and(String origin, UnaryOperator<ScenarioDocument> edit) {
+        return new Overrides(Stream.concat(changes.stream(), Stream.of(new Change(origin, edit)))
+                .toList());
     }
 }

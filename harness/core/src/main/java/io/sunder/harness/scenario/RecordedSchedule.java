@@ -7,6 +7,7 @@ import io.sunder.harness.io.yaml.YamlValue;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -42,7 +43,9 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
 
     /** Like {@link #read(String, String)}, with overrides such as the secrets that the file omits. */
     public static RecordedSchedule read(String source, String text, Overrides overrides) {
-        YamlValue root = overrides.applyTo(YamlValue.parse(source, text));
+        YamlValue root = overrides
+                .applyTo(ScenarioDocument.parse(source, text), _ -> true)
+                .root();
         YamlValue run = root.map().get("run");
         if (run == null) {
             throw root.error("the key 'run' is missing: this is not a recorded schedule that can be replayed");
@@ -53,12 +56,9 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
             throw run.error(String.valueOf(e.getMessage()));
         }
         return new RecordedSchedule(
-                ScenarioFile.scenario(root, false), ScenarioFile.scenario(root, true), run.strings());
-    }
-
-    /** Returns whether a valid scenario file is a recorded schedule. */
-    public static boolean isRecorded(String source, String text) {
-        return YamlValue.parse(source, text).map().containsKey("run");
+                ScenarioFile.scenario(root, false, Optional.empty()),
+                ScenarioFile.scenario(root, true, Optional.empty()),
+                run.strings());
     }
 
     /** Returns the ids of the faults that only a simulation can inject. */
@@ -71,6 +71,9 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
 
     /** Returns a copy without some faults. A fault that was planned to wait for one of them gets its recorded time. */
     public RecordedSchedule without(Collection<String> faultIds) {
+        if (faultIds.isEmpty()) {
+            return this;
+        }
         Map<String, FaultSpec> recorded =
                 concrete.faults().stream().collect(Collectors.toMap(FaultSpec::id, fault -> fault));
         List<FaultSpec> remaining = planned.faults().stream()
@@ -81,10 +84,12 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
                         : fault)
                 .toList();
         return new RecordedSchedule(
-                concrete.withFaults(concrete.faults().stream()
-                        .filter(fault -> !faultIds.contains(fault.id()))
-                        .toList()),
-                planned.withFaults(remaining),
+                concrete.document()
+                        .withFaults(concrete.faults().stream()
+                                .filter(fault -> !faultIds.contains(fault.id()))
+                                .toList())
+                        .compile(),
+                planned.document().withFaults(remaining).compile(),
                 run);
     }
 }

@@ -65,9 +65,9 @@ public record ReproducedBug(
     }
 
     /** Returns the bug of a text that {@link ScenarioFile#parse} has accepted, or empty if it names none. */
-    public static Optional<ReproducedBug> of(String source, String text) {
+    public static Optional<ReproducedBug> of(ScenarioDocument document) {
         return ScenarioSyntax.FILE
-                .entries(YamlValue.parse(source, text))
+                .entries(document.root())
                 .find(KEY)
                 .map(SYNTAX::entries)
                 .map(ReproducedBug::read);

@@ -24,21 +24,19 @@ import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.common.config.types.Password;
 
 /**
- * The immutable definition of one test.
+ * The definition of one test, as it is compiled from a {@link ScenarioDocument}. It is read-only: to change it, edit
+ * its {@link #document}, and compile that.
  *
  * @param name the name, which is also the scenario's directory in the store
  * @param about a one-paragraph description
@@ -48,6 +46,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param schedule the faults, the steps between them, and the names of their nodes
  * @param nemesis the generator of additional random faults, if any
  * @param expected the result with which a run passes
+ * @param compiledFrom empty for a scenario that a run has recorded or resolved
  */
 public record Scenario(
         String name,
@@ -61,9 +60,21 @@ public record Scenario(
         Requirements requirements,
         Schedule schedule,
         Optional<NemesisSpec> nemesis,
-        ExpectedVerdict expected) {
+        ExpectedVerdict expected,
+        Optional<ScenarioDocument> compiledFrom) {
     public Scenario {
         topics = List.copyOf(topics);
+    }
+
+    /** Returns the document of this scenario. */
+    public ScenarioDocument document() {
+        return compiledFrom.orElseGet(this::inFull);
+    }
+
+    /** Returns a generated document in which every value is written out, so that an edit changes no other value. */
+    public ScenarioDocument inFull() {
+        String comments = compiledFrom.map(ScenarioDocument::comments).orElse("");
+        return ScenarioDocument.generate(name, comments, ScenarioWriter.entries(this));
     }
 
     /** Returns the system under test, or throws as {@link Target#parse}. */
@@ -80,7 +91,17 @@ public record Scenario(
     public boolean endsWithSteps() {
         return schedule.hasSteps()
                 && limits.afterLastHeal().isPresent()
-                && limits.time().equals(boundOfSteps());
+                && limits.time()
+                        .equals(boundOfSteps(
+                                schedule,
+                                cluster.defaults(),
+                                limits.afterLastHeal().get()));
+    }
+
+    static Duration boundOfSteps(Schedule steps, Defaults defaults, Duration afterLastHeal) {
+        return Limits.DEFAULT_TIME
+                .plus(steps.longestTime(defaults.roleTimeout()))
+                .plus(afterLastHeal);
     }
 
     /** Returns how long the workload is expected to run. Waits for conditions add to that. */
@@ -90,18 +111,6 @@ public record Scenario(
                 .map(schedule.plannedTime()::plus)
                 .filter(planned -> planned.compareTo(limits.time()) < 0)
                 .orElse(limits.time());
-    }
-
-    private Duration boundOfSteps() {
-        return Limits.DEFAULT_TIME
-                .plus(schedule.longestTime(cluster.defaults().roleTimeout()))
-                .plus(limits.afterLastHeal().orElse(Duration.ZERO));
-    }
-
-    /** Returns a copy for which {@link #endsWithSteps} holds. It must have steps. */
-    Scenario endingWithSteps() {
-        return withLimits(limits.endingAfterLastHeal(limits.afterLastHeal().orElse(Duration.ZERO))
-                .withTime(boundOfSteps()));
     }
 
     /**
@@ -179,21 +188,11 @@ public record Scenario(
             return new ClusterSettings(count, controllers, properties, images, features, defaults, security, jvm);
         }
 
-        /** Returns a copy with the default level of every feature. */
-        public ClusterSettings withoutFeatures() {
-            return new ClusterSettings(brokers, controllers, properties, images, Map.of(), defaults, security, jvm);
-        }
-
         /** Returns a copy with the level of one feature. */
         public ClusterSettings withFeature(String name, int level) {
             Map<String, Integer> levels = new HashMap<>(features);
             levels.put(name, level);
             return new ClusterSettings(brokers, controllers, properties, images, levels, defaults, security, jvm);
-        }
-
-        /** Returns a copy with other TLS and SASL. */
-        public ClusterSettings withSecurity(Security chosen) {
-            return new ClusterSettings(brokers, controllers, properties, images, features, defaults, chosen, jvm);
         }
 
         ClusterSettings withoutSecrets() {
@@ -246,65 +245,6 @@ public record Scenario(
 
         /** The {@code traceMb} of a trace that only the free disk limits. */
         public static final int UNLIMITED_TRACE = Integer.MAX_VALUE;
-
-        /** Returns a copy whose workload ends this long after the last heal. */
-        public Limits endingAfterLastHeal(Duration delay) {
-            return withEnd(time, Optional.of(delay), minAcknowledged);
-        }
-
-        /** Returns a copy whose workload does not end before the time limit. */
-        public Limits endingAtTimeLimit() {
-            return withEnd(time, Optional.empty(), minAcknowledged);
-        }
-
-        /** Returns a copy that needs another number of acknowledged sends. */
-        public Limits withMinAcknowledged(int count) {
-            return withEnd(time, afterLastHeal, count);
-        }
-
-        /** Returns a copy with another time limit. */
-        public Limits withTime(Duration newTime) {
-            return withEnd(newTime, afterLastHeal, minAcknowledged);
-        }
-
-        /** Returns a copy in which a longer outage is a violation. */
-        public Limits withMaxUnavailable(Duration limit) {
-            return withChecks(Optional.of(limit), unchecked);
-        }
-
-        /** Returns a copy in which other settings need not have an effect. */
-        public Limits withUnchecked(UncheckedSettings settings) {
-            return withChecks(maxUnavailable, settings);
-        }
-
-        private Limits withChecks(Optional<Duration> outage, UncheckedSettings settings) {
-            return new Limits(
-                    time,
-                    afterLastHeal,
-                    recovery,
-                    minAcknowledged,
-                    unavailable,
-                    outage,
-                    maxSendLatency,
-                    traceMb,
-                    allowMissingEvidence,
-                    settings);
-        }
-
-        /** Returns a copy with other values of the three limits that decide when the workload ends. */
-        private Limits withEnd(Duration limit, Optional<Duration> delay, int sends) {
-            return new Limits(
-                    limit,
-                    delay,
-                    recovery,
-                    sends,
-                    unavailable,
-                    maxUnavailable,
-                    maxSendLatency,
-                    traceMb,
-                    allowMissingEvidence,
-                    unchecked);
-        }
     }
 
     /** Returns the expected verdict: {@code valid}, {@code invalid} or {@code unknown}. */
@@ -383,14 +323,14 @@ public record Scenario(
     /** Returns the scenario with only the topics that Sunder's own clients write and read. */
     public Scenario withInputTopics() {
         return workload.application()
-                .map(application -> withTopics(topics.stream()
+                .map(application -> inRun(topics.stream()
                         .filter(topic -> application.workloadTopics().contains(topic.name()))
                         .toList()))
                 .orElse(this);
     }
 
     /**
-     * Returns a copy in which the random nemesis, if any, is replaced by the faults that it generates.
+     * Returns the scenario of a run, in which the random nemesis, if any, is replaced by the faults that it draws.
      *
      * @param random the same scenario and generator state yield the same faults
      */
@@ -406,176 +346,60 @@ public record Scenario(
         }
         List<FaultSpec> all = new ArrayList<>(faults());
         all.addAll(RandomSchedule.draw(nemesis.get(), partitions(), cluster.brokers(), limits.time(), random));
-        return withFaults(all).withoutNemesis();
+        return inRun(topics, workload, schedule.withFaults(all), Optional.empty());
     }
 
-    /** Returns a copy with {@link SecretSettings} masked. */
-    public Scenario withoutSecrets() {
-        WorkloadSettings masked = workload.application()
-                .map(application -> application.replacing(
-                        (setting, command) -> SecretSettings.maskedText(command), SecretSettings::masked))
-                .map(workload::withApplication)
-                .orElse(workload);
-        return withCluster(cluster.withoutSecrets())
-                .withWorkload(masked.with(Workload.PRODUCER, SecretSettings.masked(workload.get(Workload.PRODUCER)))
-                        .with(Workload.CONSUMER, SecretSettings.masked(workload.get(Workload.CONSUMER)))
-                        .with(Workload.CLIENT, SecretSettings.maskedText(workload.get(Workload.CLIENT))))
-                .withTopics(topics.stream().map(TopicSpec::withoutSecrets).toList())
-                .withFaults(faults().stream().map(FaultSpec::withoutSecrets).toList());
+    /** Returns the scenario as a run sees it that uses other topics, or has given them other names or replicas. */
+    public Scenario inRun(List<TopicSpec> used) {
+        return inRun(used, workload, schedule, nemesis);
     }
 
-    /** Throws a {@link ScenarioException} that lists the masked secrets, if there are any. */
-    public void requireSecrets() {
-        List<String> missing = new ArrayList<>();
-        SecretSettings.missing(cluster.properties())
-                .forEach(name -> missing.add(name + " (--property " + name + "=VALUE, or among its 'properties')"));
-        SecretSettings.missing(workload.get(Workload.PRODUCER))
-                .forEach(name -> missing.add(name + " (in its workload's 'producer')"));
-        SecretSettings.missing(workload.get(Workload.CONSUMER))
-                .forEach(name -> missing.add(name + " (in its workload's 'consumer')"));
-        if (cluster.jvm().options().stream().anyMatch(SecretSettings::isMasked)) {
-            missing.add("a part of the 'options' of its 'jvm'");
-        }
-        if (SecretSettings.isMasked(workload.get(Workload.CLIENT))) {
-            missing.add("a part of its workload's 'client'");
-        }
-        workload.application().ifPresent(application -> {
-            application.environments().stream()
-                    .flatMap(variables -> SecretSettings.missing(variables).stream())
-                    .forEach(name -> missing.add(name + " (in its workload's 'env')"));
-            application.headers().stream()
-                    .flatMap(headers -> SecretSettings.missing(headers).stream())
-                    .forEach(name -> missing.add(name + " (in the 'headers' of its workload's input)"));
-            SecretSettings.missing(application.commands())
-                    .forEach(key -> missing.add("a part of its workload's '" + key + "'"));
-        });
-        topics.forEach(topic -> SecretSettings.missing(topic.config())
-                .forEach(name -> missing.add(name + " (in its topic " + topic.name() + ")")));
-        for (FaultSpec spec : faults()) {
-            List<String> names = spec.effects()
-                    .details(PossibleEffects.Settings.class)
-                    .flatMap(settings -> SecretSettings.missing(settings.values()).stream())
-                    .toList();
-            names.forEach(name -> missing.add(name + " (in its fault " + spec.id() + ")"));
-            if (names.isEmpty() && SecretSettings.isMasked(spec.fault().yaml().toString())) {
-                missing.add("a part of its fault " + spec.id());
-            }
-        }
-        if (!missing.isEmpty()) {
-            throw new ScenarioException(
-                    name,
-                    "a run's files do not contain secrets, so these must be provided again in place of "
-                            + Password.HIDDEN + ": " + String.join(", ", missing));
-        }
+    /**
+     * Returns the scenario with what only its run determines, and a document cannot express: names that are unique to
+     * the run, or random times that are finer than milliseconds. Any other change is an edit of the {@link #document}.
+     */
+    public Scenario inRun(
+            List<TopicSpec> used, WorkloadSettings clients, Schedule faults, Optional<NemesisSpec> undrawn) {
+        return new Scenario(
+                name,
+                about,
+                namedTarget,
+                cluster,
+                used,
+                clients,
+                limits,
+                seed,
+                requirements,
+                faults,
+                undrawn,
+                expected,
+                Optional.empty());
     }
 
-    public Scenario withTarget(String target) {
-        return copy(draft -> draft.target = new NamedTarget(target));
+    /** Scenarios are equal if they mean the same, however their documents say it. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Scenario that && meaning().equals(that.meaning());
     }
 
-    public Scenario withCluster(ClusterSettings cluster) {
-        return copy(draft -> draft.cluster = cluster);
+    @Override
+    public int hashCode() {
+        return meaning().hashCode();
     }
 
-    /** Returns a copy with additional node properties. */
-    public Scenario withProperties(Map<String, String> more) {
-        Map<String, String> properties = new HashMap<>(cluster.properties());
-        properties.putAll(more);
-        return withCluster(cluster.withProperties(properties));
-    }
-
-    public Scenario withWorkload(WorkloadSettings workload) {
-        return copy(draft -> draft.workload = workload);
-    }
-
-    public Scenario withLimits(Limits limits) {
-        return copy(draft -> draft.limits = limits);
-    }
-
-    /** Returns a copy in which further settings need not have an effect; see {@link UncheckedSettings}. */
-    public Scenario withUnchecked(Collection<String> patterns) {
-        return withLimits(limits.withUnchecked(limits.unchecked().and(patterns)));
-    }
-
-    /** Returns a copy with another time limit, which also caps how long faults wait for their triggers. */
-    public Scenario withTimeLimit(Duration limit) {
-        return withLimits(limits.withTime(limit))
-                .withFaults(faults().stream()
-                        .map(fault -> fault.withAnchor(fault.anchor().until(limit)))
-                        .toList());
-    }
-
-    /** Returns a copy with other faults; see {@link Schedule#withFaults}. */
-    public Scenario withFaults(List<FaultSpec> faults) {
-        return withSchedule(schedule.withFaults(faults));
-    }
-
-    /** Returns a copy with another schedule. If the time limit was derived from the steps, it is derived again. */
-    public Scenario withSchedule(Schedule other) {
-        Scenario changed = copy(draft -> draft.schedule = other);
-        if (!endsWithSteps()) {
-            return changed;
-        } else if (other.hasSteps()) {
-            return changed.endingWithSteps();
-        }
-        return other.entries().isEmpty() ? changed.withLimits(limits.withTime(Limits.DEFAULT_TIME)) : changed;
-    }
-
-    public Scenario withTopics(List<TopicSpec> topics) {
-        return copy(draft -> draft.topics = topics);
-    }
-
-    public Scenario withName(String name) {
-        return copy(draft -> draft.name = name);
-    }
-
-    /** Returns a copy with further requirements. */
-    public Scenario requiring(Requirements more) {
-        return copy(draft -> draft.requirements = requirements.and(more));
-    }
-
-    public Scenario withSeed(long seed) {
-        return copy(draft -> draft.seed = seed);
-    }
-
-    /** Returns a copy without a random nemesis. */
-    public Scenario withoutNemesis() {
-        return copy(draft -> draft.nemesis = Optional.empty());
-    }
-
-    private Scenario copy(Consumer<Draft> change) {
-        Draft draft = new Draft();
-        change.accept(draft);
-        return draft.build();
-    }
-
-    /** The components that a copy can change, initially those of this scenario. */
-    private final class Draft {
-        String name = name();
-        NamedTarget target = namedTarget();
-        ClusterSettings cluster = cluster();
-        List<TopicSpec> topics = topics();
-        WorkloadSettings workload = workload();
-        Limits limits = limits();
-        long seed = seed();
-        Requirements requirements = requirements();
-        Schedule schedule = schedule();
-        Optional<NemesisSpec> nemesis = nemesis();
-
-        Scenario build() {
-            return new Scenario(
-                    name,
-                    about,
-                    target,
-                    cluster,
-                    topics,
-                    workload,
-                    limits,
-                    seed,
-                    requirements,
-                    schedule,
-                    nemesis,
-                    expected);
-        }
+    private List<Object> meaning() {
+        return List.of(
+                name,
+                about,
+                namedTarget,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                schedule,
+                nemesis,
+                expected);
     }
 }

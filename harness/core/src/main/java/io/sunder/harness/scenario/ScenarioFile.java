@@ -21,7 +21,6 @@ import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Parses a {@link Scenario} from YAML, and reports all errors of a file together. {@link ScenarioSyntax} has the keys.
+ * Compiles a {@link ScenarioDocument}, and reports all its errors together. {@link ScenarioSyntax} has the keys.
  */
 public final class ScenarioFile {
     /** Replaces an invalid time limit, so that no fault is reported as too late. */
@@ -59,33 +58,18 @@ public final class ScenarioFile {
         }
     }
 
-    /** Parses a scenario. {@code source} is the file name, for error messages and as the default of {@code name}. */
+    /** {@linkplain ScenarioDocument#parse Parses} and compiles a scenario. */
     public static Scenario parse(String source, String text) {
-        return parse(source, text, Overrides.NONE);
+        return ScenarioDocument.parse(source, text).compile();
     }
 
-    /**
-     * Parses a scenario after the overrides have changed it.
-     *
-     * @throws ScenarioException with all errors; it also names each override that makes a value of the file invalid
-     */
+    /** Parses a scenario, and {@linkplain Overrides#compile compiles it with overrides}. */
     public static Scenario parse(String source, String text, Overrides overrides) {
-        YamlValue written = YamlValue.parse(source, text);
-        try {
-            YamlValue root = overrides.applyTo(written);
-            return withUniqueTopics(
-                    scenario(root, false), root, ScenarioLibrary.text(source).equals(Optional.of(text)));
-        } catch (ScenarioException e) {
-            List<ScenarioException> errors = new ArrayList<>(e.parts());
-            for (String origin : overrides.origins()) {
-                Set<String> invalidAnyway = invalidPaths(written, overrides.without(origin));
-                if (e.parts().stream()
-                        .anyMatch(error -> error.source().equals(source) && !invalidAnyway.contains(error.path()))) {
-                    errors.add(new ScenarioException(origin, "does not fit the scenario; change one of them"));
-                }
-            }
-            throw errors.size() > e.parts().size() ? new ScenarioException(errors) : e;
-        }
+        return overrides.compile(ScenarioDocument.parse(source, text));
+    }
+
+    static Scenario compile(ScenarioDocument document) {
+        return scenario(document.root(), false, Optional.of(document));
     }
 
     /**
@@ -93,43 +77,33 @@ public final class ScenarioFile {
      * the default one, and the probe topic beside an application. A command that mentions a topic names it, and must
      * not reach another topic of that name.
      */
-    private static Scenario withUniqueTopics(Scenario scenario, YamlValue root, boolean ofLibrary) {
-        if (scenario.startsNodes()) {
-            return scenario;
-        }
+    private static List<TopicSpec> uniqueTopics(
+            List<TopicSpec> topics, ScenarioDocument document, WorkloadSettings workload, Schedule schedule) {
         Set<String> named = new HashSet<>();
-        root.at(List.of("topics"))
-                .filter(_ -> !ofLibrary)
+        document.at("topics")
+                .filter(list -> !document.isFromLibrary(list))
                 .ifPresent(list -> list.list()
                         .forEach(topic ->
                                 named.add(TopicSpec.SYNTAX.entries(topic).text("name"))));
-        scenario.workload().application().ifPresent(application -> {
+        workload.application().ifPresent(application -> {
             named.addAll(application.reads());
             named.addAll(application.writes());
         });
-        scenario.faults().stream()
+        schedule.faults().stream()
                 .flatMap(spec -> spec.fault().declaration().privileges().stream())
                 .forEach(privilege -> named.addAll(List.of(privilege.detail().split("\\W+", -1))));
-        return scenario.withTopics(scenario.topics().stream()
+        return topics.stream()
                 .map(topic -> named.contains(topic.name()) ? topic : topic.withUnique(true))
-                .toList());
-    }
-
-    private static Set<String> invalidPaths(YamlValue written, Overrides overrides) {
-        try {
-            scenario(overrides.applyTo(written), false);
-            return Set.of();
-        } catch (ScenarioException e) {
-            return e.parts().stream().map(ScenarioException::path).collect(Collectors.toSet());
-        }
+                .toList();
     }
 
     /**
-     * Converts a YAML document to a scenario.
+     * Converts a YAML tree to a scenario.
      *
      * @param asPlanned whether to read the {@code planned} form of the faults in a recorded schedule
+     * @param document that of the root, unless it is a recorded schedule
      */
-    static Scenario scenario(YamlValue root, boolean asPlanned) {
+    static Scenario scenario(YamlValue root, boolean asPlanned, Optional<ScenarioDocument> document) {
         ParseErrors errors = new ParseErrors();
         Entries written = ScenarioSyntax.FILE.entries(root);
         Entries file = asPlanned ? withPlannedSteps(written) : written;
@@ -157,7 +131,7 @@ public final class ScenarioFile {
                 .filter(YamlValue::isMap)
                 .map(nodes -> ofCluster.withNodes(nodes, errors))
                 .orElse(ofCluster);
-        var schedule =
+        var entries =
                 faults.flatMap(list -> errors.read(() -> new ScheduleReader(names, timeLimit, asPlanned).read(list)));
         var nemesis = errors.read(() -> file.find("nemesis").map(one -> NemesisSpec.read(one, timeLimit)));
         errors.check(root, ScenarioSyntax.FILE, names.resolvers());
@@ -165,24 +139,26 @@ public final class ScenarioFile {
             TargetErrors.addTo(errors, file, cluster);
         }
         errors.throwAny();
-        Scenario scenario = new Scenario(
+        NamedTarget target = new NamedTarget(target(file.required("target")));
+        Schedule schedule = entries.orElse(new Schedule(names.named(), List.of()));
+        Limits limits = limits(file, cluster.defaults(), endsWithSteps ? Optional.of(schedule) : Optional.empty());
+        return new Scenario(
                 name.orElseThrow(),
                 file.text("about", "").strip(),
-                new NamedTarget(target(file.required("target"))),
+                target,
                 cluster,
-                topics.orElseThrow(),
+                (target.isExistingCluster() && document.isPresent())
+                        ? uniqueTopics(topics.orElseThrow(), document.get(), workload.orElseThrow(), schedule)
+                        : topics.orElseThrow(),
                 workload.orElseThrow(),
-                limits(file, cluster.defaults()),
+                limits,
                 file.number("seed"),
                 RequirementsSyntax.parse(file),
-                schedule.orElse(new Schedule(names.named(), List.of())),
+                // Capping the triggers at the derived time limit keeps them from waiting for NO_TIME_LIMIT.
+                endsWithSteps ? schedule.until(limits.time()) : schedule,
                 nemesis.orElseThrow(),
-                expect.orElseThrow());
-        // Capping the triggers at the derived time limit keeps them from waiting for NO_TIME_LIMIT.
-        return endsWithSteps
-                ? scenario.withTimeLimit(scenario.endingWithSteps().limits().time())
-                        .endingWithSteps()
-                : scenario;
+                expect.orElseThrow(),
+                document);
     }
 
     /** The planned steps of a recorded schedule replace its faults and its time limit. */
@@ -289,10 +265,15 @@ public final class ScenarioFile {
         return mapping.map(YamlValue::strings).orElse(Map.of());
     }
 
-    private static Limits limits(Entries file, Defaults defaults) {
+    /** Reads the limits. If steps end the workload, the time limit is their upper bound. */
+    private static Limits limits(Entries file, Defaults defaults, Optional<Schedule> endingSteps) {
+        Optional<Duration> afterLastHeal =
+                file.find("after-last-heal").map(YamlValue::duration).or(() -> endingSteps.map(_ -> Duration.ZERO));
         return new Limits(
-                file.duration("time-limit"),
-                file.find("after-last-heal").map(YamlValue::duration),
+                endingSteps
+                        .map(steps -> Scenario.boundOfSteps(steps, defaults, afterLastHeal.orElseThrow()))
+                        .orElse(file.duration("time-limit")),
+                afterLastHeal,
                 file.find("recovery-limit").map(YamlValue::duration).orElse(defaults.recoveryLimit()),
                 file.integer("min-acknowledged"),
                 file.duration("unavailable-limit"),

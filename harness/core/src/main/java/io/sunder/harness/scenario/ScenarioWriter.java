@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
@@ -27,13 +26,40 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ScenarioWriter {
     private static final int WIDTH = 140;
-    private static final Pattern WORD = Pattern.compile("[\\w.-]+");
 
     private ScenarioWriter() {}
 
+    /**
+     * Returns the file that a run saves: the scenario's document with its comments, and with its secrets masked. A
+     * generated document is written in full, and so is one with a secret elsewhere than in Kafka's settings.
+     */
+    public static String file(Scenario scenario) {
+        Map<String, String> secrets = settings(scenario);
+        secrets.entrySet().removeAll(settings(ScenarioSecrets.masked(scenario)).entrySet());
+        boolean onlyInSettings = secrets.keySet().stream()
+                .allMatch(path -> path.matches("properties\\..+|topics|workload\\.(producer|consumer)"));
+        ScenarioDocument document = scenario.document();
+        return (onlyInSettings && !document.isGenerated())
+                ? portable(scenario).maskingSettings().text()
+                : document.comments() + text(scenario);
+    }
+
+    /** Returns the scenario's document with the values that it took from its place, so that any file can hold it. */
+    public static ScenarioDocument portable(Scenario scenario) {
+        ScenarioDocument named = scenario.document().with("name", scenario.name());
+        ScenarioDocument placed = scenario.workload()
+                .application()
+                .map(application -> named.with("workload.directory", application.directory()))
+                .orElse(named);
+        return (!scenario.startsNodes()
+                        && placed.at("topics").filter(placed::isFromLibrary).isPresent())
+                ? placed.withTopics(scenario.topics())
+                : placed;
+    }
+
     /** Returns the YAML with all defaults written out and {@link SecretSettings} masked. */
     public static String text(Scenario scenario) {
-        return textWithSecrets(scenario.withoutSecrets());
+        return textWithSecrets(ScenarioSecrets.masked(scenario));
     }
 
     /**
@@ -42,7 +68,7 @@ public final class ScenarioWriter {
      * may differ between machines.
      */
     public static Map<String, String> settings(Scenario scenario) {
-        Map<String, Object> entries = entries(scenario, faults(scenario));
+        Map<String, Object> entries = entries(scenario);
         entries.keySet().removeAll(List.of("about", "seed", "target"));
         Map<String, String> settings = new TreeMap<>();
         entries.forEach((key, value) -> {
@@ -67,43 +93,9 @@ public final class ScenarioWriter {
                         .writeValueAsString(value);
     }
 
-    /** Returns the YAML including secrets, for immediate use. It must never be written to a file. */
+    /** Like {@link #text}, with the secrets, for immediate use. It must never be written to a file. */
     public static String textWithSecrets(Scenario scenario) {
-        return yaml(entries(scenario, faults(scenario)));
-    }
-
-    /**
-     * Like {@link #textWithSecrets(Scenario)}, but the faults and their triggers refer to other partitions.
-     *
-     * @param partitions the new name of a partition, such as {@code orders-0}, by its present name
-     */
-    public static String textWithSecrets(Scenario scenario, Map<String, String> partitions) {
-        Map<String, Object> entries = entries(scenario, faults(scenario));
-        entries.computeIfPresent("nodes", (key, nodes) -> renamed(nodes, partitions));
-        entries.computeIfPresent("faults", (key, faults) -> renamed(faults, partitions));
-        return yaml(entries);
-    }
-
-    /** Renames the partitions in all scalars, in which they occur as words, as in {@code leader(orders-0)}. */
-    private static Object renamed(Object value, Map<String, String> partitions) {
-        return switch (value) {
-            case Map<?, ?> mapping -> {
-                Map<Object, Object> copy = new LinkedHashMap<>();
-                mapping.forEach((key, inner) -> copy.put(renamed(key, partitions), renamed(inner, partitions)));
-                yield copy;
-            }
-            case List<?> list ->
-                list.stream().map(item -> renamed(item, partitions)).toList();
-            case String text ->
-                WORD.matcher(text).replaceAll(word -> partitions.getOrDefault(word.group(), word.group()));
-            case null, default -> value;
-        };
-    }
-
-    private static List<Map<String, Object>> faults(Scenario scenario) {
-        return scenario.schedule().entries().stream()
-                .map(entry -> entry.yaml(scenario.limits().time()))
-                .toList();
+        return yaml(entries(scenario));
     }
 
     private static Optional<Map<String, Object>> nodes(Scenario scenario) {
@@ -114,21 +106,8 @@ public final class ScenarioWriter {
         return YamlMapping.unless(Map.of(), roles);
     }
 
-    /** Returns the masked {@code faults} of a scenario, and the keys that end its workload. */
-    public static Map<String, Object> steps(Scenario scenario) {
-        Map<String, Object> entries = entries(scenario, faults(scenario.withoutSecrets()));
-        entries.keySet().retainAll(RecordedSchedule.STEP_KEYS);
-        return entries;
-    }
-
-    /** Returns the masked YAML with other faults (see {@link FaultSpec#yaml}), followed by {@code more} entries. */
-    public static String text(Scenario scenario, List<Map<String, Object>> faults, Map<String, Object> more) {
-        Map<String, Object> entries = entries(scenario.withoutSecrets(), faults);
-        entries.putAll(more);
-        return yaml(entries);
-    }
-
-    private static String yaml(Map<String, Object> entries) {
+    /** Returns the YAML of some {@link #entries}. */
+    public static String yaml(Map<String, Object> entries) {
         DumpSettings settings = DumpSettings.builder()
                 .setDefaultFlowStyle(FlowStyle.AUTO)
                 .setWidth(WIDTH)
@@ -137,7 +116,8 @@ public final class ScenarioWriter {
         return new Dump(settings).dumpToString(entries);
     }
 
-    private static Map<String, Object> entries(Scenario scenario, List<Map<String, Object>> faults) {
+    /** Returns a new mapping with every key of a scenario, including its secrets. */
+    public static Map<String, Object> entries(Scenario scenario) {
         ClusterSettings cluster = scenario.cluster();
         Limits limits = scenario.limits();
         return YamlMapping.of(
@@ -199,7 +179,7 @@ public final class ScenarioWriter {
                 "nodes",
                 nodes(scenario),
                 "faults",
-                faults,
+                scenario.schedule().yaml(limits.time()),
                 "nemesis",
                 scenario.nemesis().map(nemesis -> nemesis.yaml()),
                 "expect",

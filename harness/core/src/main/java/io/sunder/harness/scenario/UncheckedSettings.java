@@ -1,9 +1,7 @@
 package io.sunder.harness.scenario;
 
 import io.sunder.workloads.workload.Workload;
-import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The settings of nodes, topics and clients that a run passes on without requiring that they have an effect, such as
@@ -15,7 +13,6 @@ public record UncheckedSettings(List<String> patterns) {
     /** The key in a scenario file. */
     public static final String KEY = "unchecked-settings";
 
-    public static final UncheckedSettings NONE = new UncheckedSettings(List.of());
     public static final UncheckedSettings ALL = new UncheckedSettings(List.of("*"));
 
     public UncheckedSettings {
@@ -33,11 +30,5 @@ public record UncheckedSettings(List<String> patterns) {
     /** Returns whether a written rate is only an upper limit. It is no setting of Kafka, so no prefix stands for it. */
     public boolean coversRate() {
         return patterns.contains(Workload.RATE.key());
-    }
-
-    /** Returns these and further patterns. */
-    public UncheckedSettings and(Collection<String> more) {
-        return new UncheckedSettings(
-                Stream.concat(patterns.stream(), more.stream()).toList());
     }
 }

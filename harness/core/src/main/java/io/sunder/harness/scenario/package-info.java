@@ -1,6 +1,6 @@
 /**
- * Scenarios: the target, topology, topics, workload, schedule and limits of a run, read from one YAML file. Every error
- * in the file is reported with its line and column.
+ * Scenarios: the target, topology, topics, workload, schedule and limits of a run, compiled from one YAML document.
+ * Every error in it is reported with its line and column.
  */
 @NullMarked
 package io.sunder.harness.scenario;

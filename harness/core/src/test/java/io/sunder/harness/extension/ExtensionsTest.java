@@ -95,8 +95,8 @@ class ExtensionsTest {
             """)
     void aScenarioThatNeedsAnExtensionIsRefusedWithItsName(String line, String needed, String extension) {
         String text = "name: s\n" + line;
-        assertThatThrownBy(() -> Validation.require(RuntimeChoice.NONE.settings(
-                        ScenarioFile.parse("s", text), text, directory, Duration.ofMinutes(1))))
+        assertThatThrownBy(() -> Validation.require(
+                        RuntimeChoice.NONE.settings(ScenarioFile.parse("s", text), directory, Duration.ofMinutes(1))))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(needed + " needs the extension " + extension);
     }

@@ -110,7 +110,7 @@ public class ValidationTest {
             String runtime, String target, String rest, String remedy, @TempDir Path store) {
         RunSettings settings = RuntimeChoice.NONE
                 .on(Runtimes.named(runtime))
-                .settings(scenario(target, rest), "", store, RunSettings.DEFAULT_READY_TIMEOUT);
+                .settings(scenario(target, rest), store, RunSettings.DEFAULT_READY_TIMEOUT);
 
         if (remedy == null) {
             Validation.require(settings);

@@ -19,11 +19,11 @@ class OverridesTest {
     }
 
     private static Overrides brokers(int count) {
-        return Overrides.NONE.set("--brokers", count, "brokers");
+        return Overrides.NONE.set("--brokers", "brokers", count);
     }
 
     private static Overrides timeLimit(int seconds) {
-        return Overrides.NONE.set("--time-limit", Duration.ofSeconds(seconds), "time-limit");
+        return Overrides.NONE.set("--time-limit", "time-limit", Duration.ofSeconds(seconds));
     }
 
     private static Overrides property(String name, String value) {
@@ -38,7 +38,7 @@ class OverridesTest {
 
     @Test
     void anOverriddenRateIsCheckedButAPlugInsSettingStaysDeclared() {
-        Overrides both = property("a.b", "1").set("--rate", 7, "workload", "rate");
+        Overrides both = property("a.b", "1").set("--rate", "workload.rate", 7);
 
         assertThat(parse("unchecked-settings: [rate, a.b, c]", both)
                         .limits()
@@ -56,7 +56,7 @@ class OverridesTest {
         assertThat(parse("", property("process.roles", "broker,controller")))
                 .isEqualTo(parse(combined, Overrides.NONE));
         assertThat(parse(waiting, timeLimit(600))).isEqualTo(parse(waiting + "time-limit: 10m", Overrides.NONE));
-        assertThat(parse("", Overrides.NONE.set("--rate", 7, "workload", "rate"))
+        assertThat(parse("", Overrides.NONE.set("--rate", "workload.rate", 7))
                         .workload()
                         .get(Workload.RATE))
                 .isEqualTo(7);
@@ -135,7 +135,7 @@ class OverridesTest {
     void anAliasKeepsItsValue() {
         Scenario scenario = parse(
                 "workload: {producer: &shared {client.id: a}, consumer: *shared}",
-                Overrides.NONE.set("producer", "b", "workload", "producer", "client.id"));
+                Overrides.NONE.set("producer", "workload.producer.client.id", "b"));
 
         assertThat(scenario.workload().get(Workload.PRODUCER)).containsEntry("client.id", "b");
         assertThat(scenario.workload().get(Workload.CONSUMER)).containsEntry("client.id", "a");
@@ -149,7 +149,7 @@ class OverridesTest {
 
     @Test
     void anErrorOfTheFileKeepsItsPositionAndBlamesNoOption() {
-        assertThatThrownBy(() -> parse("workload: {producers: few}", brokers(5).set("--rate", 7, "workload", "rate")))
+        assertThatThrownBy(() -> parse("workload: {producers: few}", brokers(5).set("--rate", "workload.rate", 7)))
                 .hasMessageStartingWith("s.yaml:2:23: scenario.workload.producers: 'few'")
                 .hasMessageNotContaining("--");
         assertThatThrownBy(() -> parse("properties: [a]", property("a", "1")))
@@ -164,23 +164,10 @@ class OverridesTest {
         assertThat(parse(faults, timeLimit(10)).faults())
                 .extracting(FaultSpec::id)
                 .containsExactly("f1", "f2");
-        assertThatThrownBy(() -> parse(faults, timeLimit(9).set("--seed", 2, "seed")))
+        assertThatThrownBy(() -> parse(faults, timeLimit(9).set("--seed", "seed", 2)))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith("--time-limit: does not fit")
                 .hasMessageContaining("s.yaml:2:43: scenario.faults[1].at: ")
                 .hasMessageNotContaining("--seed");
-    }
-
-    @Test
-    void onlyTheFaultsAndTriggersReferToRenamedPartitions() {
-        String text = """
-                topics: [{name: a, partitions: 2}, {name: b, partitions: 2}]
-                properties: {broker.rack: a-0}
-                faults: [{when: {isr-shrunk: %s}, kill: leader(%<s)}, {at: 1s, kill: leader(a-1)}]
-                """;
-        String written =
-                ScenarioWriter.textWithSecrets(parse(text.formatted("a-0"), Overrides.NONE), Map.of("a-0", "b-1"));
-
-        assertThat(ScenarioFile.parse("s.yaml", written)).isEqualTo(parse(text.formatted("b-1"), Overrides.NONE));
     }
 }

@@ -33,7 +33,8 @@ class ReproducedBugTest {
     void aRunMustHaveTheAnomaliesAndTheirCause(String keys, String differences, @TempDir Path directory)
             throws IOException {
         Path log = Files.writeString(directory.resolve("server.log"), "started\nERROR offset 7 is invalid\n");
-        ReproducedBug bug = ReproducedBug.of("s", scenario(keys)).orElseThrow();
+        ReproducedBug bug =
+                ReproducedBug.of(ScenarioDocument.parse("s", scenario(keys))).orElseThrow();
 
         assertThat(String.join("; ", bug.differences(LOST_WRITE, List.of(log)))).isEqualTo(differences);
     }

@@ -40,7 +40,7 @@ final class InstalledSunder {
     private InstalledSunder(Path home) {
         loader = new URLClassLoader(jars(home), ClassLoader.getPlatformClassLoader());
         try {
-            entry = loader.loadClass(ENTRY).getMethod("run", String.class, String.class, Duration.class, Path.class);
+            entry = loader.loadClass(ENTRY).getMethod("run", String.class, Duration.class, Path.class);
         } catch (ReflectiveOperationException e) {
             throw new ExtensionConfigurationException(home + " has another version of Sunder than sunder-junit", e);
         }
@@ -103,8 +103,8 @@ final class InstalledSunder {
         ClassLoader original = thread.getContextClassLoader();
         thread.setContextClassLoader(loader);
         try {
-            String scenario = ScenarioWriter.textWithSecrets(settings.scenario());
-            entry.invoke(null, scenario, settings.text(), settings.readyTimeout(), directory.path());
+            String scenario = ScenarioWriter.portable(settings.scenario()).text();
+            entry.invoke(null, scenario, settings.readyTimeout(), directory.path());
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(entry + " is not public", e);
         } finally {

@@ -2,7 +2,6 @@ package io.sunder.harness.junit;
 
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.io.yaml.YamlMapping;
-import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.plan.ForeignChanges;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.plan.RunSettings;
@@ -13,6 +12,7 @@ import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.TopicSpec;
@@ -55,12 +55,12 @@ final class TestSettings {
             SunderTest annotation, String test, String uniqueId, Function<String, Optional<String>> parameter) {
         String text = text(annotation, test);
         String source = annotation.scenario().isEmpty() ? "settings of " + test : annotation.scenario();
-        YamlValue written = YamlValue.parse(source, text);
+        ScenarioDocument written = ScenarioDocument.parse(source, text);
         Overrides overrides = overrides(annotation, test, parameter);
-        if (annotation.scenario().isEmpty() && written.at(List.of("name")).isEmpty()) {
-            overrides = overrides.set(test, directoryName(test), "name");
+        if (annotation.scenario().isEmpty() && written.at("name").isEmpty()) {
+            overrides = overrides.set(test, "name", directoryName(test));
         }
-        Scenario read = ScenarioFile.parse(source, text, overrides);
+        Scenario read = overrides.compile(written);
         requireConsent(annotation, test, text, read);
         // This jar has relocated Kafka's classes, so their names differ from those in any other kafka-clients.
         if (read.workload().get(Workload.CLIENT).startsWith("java:")) {
@@ -70,10 +70,12 @@ final class TestSettings {
         long seed =
                 parameter.apply("sunder.seed").map(TestSettings::seed).orElse(read.seed() + invocation(uniqueId) - 1);
         boolean namesTopics =
-                annotation.topics().length > 0 || written.at(List.of("topics")).isPresent();
+                annotation.topics().length > 0 || written.at("topics").isPresent();
         Scenario scenario = withClientTopics(read, annotation, namesTopics)
                 .withTarget(read.target().toString())
-                .withSeed(seed);
+                .with("seed", seed)
+                .withHeading("as run by the test " + test + ", seed " + seed)
+                .compile();
         VacuousParts.refuse(scenario, scenario.target(), true);
         Map<String, String> images = new HashMap<>();
         for (String kind : List.of("kafka", "target-broker", "toxiproxy")) {
@@ -87,10 +89,7 @@ final class TestSettings {
                 images,
                 Optional.empty());
         RunSettings settings = choice.settings(
-                scenario,
-                "# as run by the test " + test + ", seed " + seed + "\n" + text,
-                Path.of(parameter.apply("sunder.store").orElseGet(TestSettings::store)),
-                READY_TIMEOUT);
+                scenario, Path.of(parameter.apply("sunder.store").orElseGet(TestSettings::store)), READY_TIMEOUT);
         if (settings.runtime().mayUseImages()
                 && TestSettings.class.getResource("/org/testcontainers/DockerClientFactory.class") == null) {
             throw new ExtensionConfigurationException(
@@ -120,7 +119,7 @@ final class TestSettings {
      * Adds the topics of the test's own clients, and {@link #OWN_TOPIC} if the workload would have none. The scenario's
      * default topic is kept only if a fault or an application may refer to it, because the test may use that name.
      */
-    private static Scenario withClientTopics(Scenario scenario, SunderTest annotation, boolean namesTopics) {
+    private static ScenarioDocument withClientTopics(Scenario scenario, SunderTest annotation, boolean namesTopics) {
         List<String> ofClients = List.of(annotation.clientTopics());
         boolean keepsNames = namesTopics
                 || !scenario.faults().isEmpty()
@@ -144,7 +143,7 @@ final class TestSettings {
                                         first.replicas(),
                                         first.config())
                                 .withUnique(!scenario.startsNodes() && !ofClients.contains(name))));
-        return scenario.withTopics(List.copyOf(topics.values()));
+        return scenario.document().withTopics(List.copyOf(topics.values()));
     }
 
     private static long seed(String text) {
@@ -180,37 +179,37 @@ final class TestSettings {
             SunderTest annotation, String test, Function<String, Optional<String>> parameter) {
         UnaryOperator<String> attribute = name -> "@SunderTest(" + name + ") of " + test;
         Overrides overrides = Overrides.NONE
-                .setIfGiven(attribute.apply("brokers"), YamlMapping.unless(0, annotation.brokers()), "brokers")
-                .setIfGiven(attribute.apply("seed"), YamlMapping.unless(0L, annotation.seed()), "seed")
+                .setIfGiven(attribute.apply("brokers"), "brokers", YamlMapping.unless(0, annotation.brokers()))
+                .setIfGiven(attribute.apply("seed"), "seed", YamlMapping.unless(0L, annotation.seed()))
                 .require(attribute.apply("require"), List.of(annotation.require()))
                 .properties(attribute.apply("properties"), pairs(annotation.properties(), test));
         if (annotation.topics().length > 0) {
             List<?> topics = Stream.of(annotation.topics())
                     .map(topic -> keys(topic, test))
                     .toList();
-            overrides = overrides.set(attribute.apply("topics"), topics, "topics");
+            overrides = overrides.set(attribute.apply("topics"), "topics", topics);
         }
         if (annotation.racks().length > 0) {
-            overrides = overrides.set(attribute.apply("racks"), List.of(annotation.racks()), "racks");
+            overrides = overrides.set(attribute.apply("racks"), "racks", List.of(annotation.racks()));
         }
         overrides = overrides
-                .setIfGiven(attribute.apply("workload"), annotation.workload().scenarioName(), "workload", "name")
-                .setIfGiven(attribute.apply("rate"), YamlMapping.unless(-1, annotation.rate()), "workload", "rate")
+                .setIfGiven(
+                        attribute.apply("workload"),
+                        "workload.name",
+                        annotation.workload().scenarioName())
+                .setIfGiven(attribute.apply("rate"), "workload.rate", YamlMapping.unless(-1, annotation.rate()))
                 .setIfGiven(
                         attribute.apply("producers"),
-                        YamlMapping.unless(-1, annotation.producers()),
-                        "workload",
-                        "producers")
+                        "workload.producers",
+                        YamlMapping.unless(-1, annotation.producers()))
                 .setIfGiven(
                         attribute.apply("consumers"),
-                        YamlMapping.unless(-1, annotation.consumers()),
-                        "workload",
-                        "consumers")
+                        "workload.consumers",
+                        YamlMapping.unless(-1, annotation.consumers()))
                 .setIfGiven(
                         attribute.apply("recordSize"),
-                        YamlMapping.unless(-1, annotation.recordSize()),
-                        "workload",
-                        "record-size");
+                        "workload.record-size",
+                        YamlMapping.unless(-1, annotation.recordSize()));
         overrides = withClient(overrides, attribute.apply("producer"), "producer", pairs(annotation.producer(), test));
         overrides = withClient(overrides, attribute.apply("consumer"), "consumer", pairs(annotation.consumer(), test));
         Optional<String> target = parameter.apply("sunder.target");
@@ -225,7 +224,7 @@ final class TestSettings {
     private static Overrides withClient(Overrides before, String origin, String client, Map<String, String> settings) {
         Overrides overrides = before;
         for (Map.Entry<String, String> setting : settings.entrySet()) {
-            overrides = overrides.set(origin, setting.getValue(), "workload", client, setting.getKey());
+            overrides = overrides.set(origin, "workload." + client + "." + setting.getKey(), setting.getValue());
         }
         return overrides;
     }

@@ -57,7 +57,7 @@ public final class ReusableCluster implements AutoCloseable {
         } catch (FailedStartException e) {
             runs.leave(stop);
             moveNodes(first);
-            Seal.ofThisUser().write(first.scenario(), ScenarioWriter.text(settings.scenario()));
+            Seal.ofThisUser().write(first.scenario(), ScenarioWriter.file(settings.scenario()));
             e.record(settings, first, Console.silent(), Clock.system());
             run(settings).conclude(first, HistoryCheck.examine(first.history()));
             throw e;
@@ -100,12 +100,12 @@ public final class ReusableCluster implements AutoCloseable {
         Scenario named = UniqueNames.apply(given, names).scenario();
         List<TopicSpec> lasting =
                 named.topics().stream().map(TopicSpec::asExisting).toList();
-        ScenarioRunner runner = runs.runner(given.withScenario(named.withTopics(lasting), given.text()), console, end)
+        ScenarioRunner runner = runs.runner(given.withScenario(named.inRun(lasting)), console, end)
                 .with(clients);
         RunDirectory directory =
                 RunDirectory.create(given.store(), given.scenario().name(), Instant.now());
         listener.created(directory);
-        Seal.ofThisUser().write(directory.scenario(), given.scenarioFile());
+        Seal.ofThisUser().write(directory.scenario(), ScenarioWriter.file(given.scenario()));
         RunDirectory.RunLog log = new RunDirectory.RunLog(directory.log());
         try {
             new ScenarioRun(runner.context(directory), given.scenario(), /* keepTopics= */ true)

@@ -21,6 +21,7 @@ import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.run.plan.UniqueNames;
 import io.sunder.harness.run.plan.WorkerRuntime;
 import io.sunder.harness.run.trust.Seal;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.HistoryException;
@@ -151,8 +152,7 @@ public final class ScenarioRunner {
     }
 
     private void saveScenario(RunDirectory directory) {
-        Seal.ofThisUser().write(directory.scenario(), written.scenarioFile());
-        written.writtenFile().ifPresent(text -> RunDirectory.write(directory.written(), text));
+        Seal.ofThisUser().write(directory.scenario(), ScenarioWriter.file(written.scenario()));
     }
 
     RunContext context(RunDirectory directory) {

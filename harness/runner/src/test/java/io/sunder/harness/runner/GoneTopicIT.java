@@ -100,8 +100,7 @@ class GoneTopicIT {
         Scenario scenario = ScenarioFile.parse("gone-topic", SCENARIO);
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         Console console = new Console(new PrintStream(printed, true, StandardCharsets.UTF_8), false, false, 80);
-        RunSettings settings =
-                new RunSettings(scenario, SCENARIO, store, new LinkEngine.Auto(), Duration.ofSeconds(60));
+        RunSettings settings = new RunSettings(scenario, store, new LinkEngine.Auto(), Duration.ofSeconds(60));
         Deletion deletion = new Deletion();
         RunResult result = new ScenarioRunner(
                         settings, console, new Interruption(), Clock.system(), new ResultListener() {})

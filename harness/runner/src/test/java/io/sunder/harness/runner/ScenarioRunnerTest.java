@@ -35,7 +35,7 @@ class ScenarioRunnerTest {
             Files.copy(Path.of("../../histories/examples/lost-write.jsonl"), out);
         }
         Scenario scenario = ScenarioFile.parse("s", "name: s");
-        RunSettings settings = new RunSettings(scenario, "", folder, new LinkEngine.Embedded(), Duration.ofMinutes(1));
+        RunSettings settings = new RunSettings(scenario, folder, new LinkEngine.Embedded(), Duration.ofMinutes(1));
         List<String> steps = new ArrayList<>();
 
         Interruption stop = new Interruption();

@@ -33,11 +33,7 @@ class SilentReplicaIT {
     @Test
     void isDistinguishedFromAResponsiveReplica(@TempDir Path store) throws InterruptedException {
         RunSettings settings = new RunSettings(
-                ScenarioFile.parse("silent-replica", SCENARIO),
-                SCENARIO,
-                store,
-                new LinkEngine.Auto(),
-                Duration.ofSeconds(60));
+                ScenarioFile.parse("silent-replica", SCENARIO), store, new LinkEngine.Auto(), Duration.ofSeconds(60));
         new ScenarioRunner(settings, Console.silent(), new Interruption(), Clock.system(), new ResultListener() {})
                 .execute(Instant.now(), new RunListener() {
                     @Override

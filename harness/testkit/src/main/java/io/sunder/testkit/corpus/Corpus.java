@@ -13,6 +13,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.history.Requirements;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,8 @@ public final class Corpus {
         RunDirectory run = run(planned.key().scenario());
         return Files.exists(run.path().resolve(COMPLETE))
                 && withoutBuild(ScenarioFile.text(run.scenario()))
-                        .contains(withoutBuild(planned.settings().text()));
+                        .contains(withoutBuild(
+                                ScenarioWriter.text(planned.settings().scenario())));
     }
 
     /**

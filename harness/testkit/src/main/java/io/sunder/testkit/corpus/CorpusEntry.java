@@ -14,7 +14,6 @@ import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.testkit.mutant.Mutant;
 import io.sunder.workloads.workload.Workload;
 import java.nio.file.Path;
@@ -60,15 +59,14 @@ public record CorpusEntry(String name, String text, Optional<String> defect) {
                 : Runtimes.byDefault();
     }
 
-    /** Returns the planned run. Its text has no comments, so that it changes only if the run does. */
+    /** Returns the planned run. Its scenario is saved in full, so that its text changes only if the run does. */
     PlannedRun plan(Path store) {
         Scenario scenario = ScenarioFile.parse(
                 name,
                 text,
                 DefectCatalogue.plant(Overrides.NONE, defect.stream().toList()));
         RunSettings settings = new RunSettings(
-                scenario,
-                ScenarioWriter.text(scenario),
+                scenario.inFull().compile(),
                 store,
                 new LinkEngine.Embedded(),
                 RunSettings.DEFAULT_READY_TIMEOUT,

@@ -12,15 +12,12 @@ import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.mutant.Mutant;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -65,16 +62,15 @@ public final class Attribution {
 
     /** Simulates a scenario with its defects switched off. */
     public RunSummary control(Scenario scenario) {
-        Map<String, String> properties = new LinkedHashMap<>(scenario.cluster().properties());
-        properties.remove(BuiltInBroker.DEFECT_PROPERTY);
-        return simulate(scenario.withCluster(scenario.cluster().withProperties(properties)));
+        return simulate(scenario.document()
+                .without("properties." + BuiltInBroker.DEFECT_PROPERTY)
+                .compile());
     }
 
     /** Simulates a scenario, and classifies its violations by the baseline of Kafka. Writes no report. */
     public RunSummary simulate(Scenario scenario) {
         RunSettings settings = new RunSettings(
                 scenario,
-                ScenarioWriter.text(scenario),
                 store,
                 new LinkEngine.Embedded(),
                 READY_TIMEOUT,

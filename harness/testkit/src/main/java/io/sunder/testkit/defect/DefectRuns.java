@@ -95,21 +95,18 @@ public final class DefectRuns {
 
     private PlannedRun plannedRun(PlantedDefect defect, boolean planted) {
         String text = defect.scenarioText().orElseThrow();
-        Scenario scenario = ScenarioFile.parse(
-                        defect.scenario(),
-                        text,
-                        DefectCatalogue.plant(Overrides.NONE, planted ? List.of(defect.id()) : List.of()))
-                .requiring(Requirements.CONTRACT);
-        String heading = planted ? "# with --defect " + defect.id() + "\n" : "";
-        return new PlannedRun(key(defect, planted), settings(scenario, heading + text, planted));
+        Overrides overrides = DefectCatalogue.plant(Overrides.NONE, planted ? List.of(defect.id()) : List.of())
+                .require("selftest", Requirements.CONTRACT.written());
+        return new PlannedRun(
+                key(defect, planted), settings(ScenarioFile.parse(defect.scenario(), text, overrides), planted));
     }
 
     private static RunKey key(PlantedDefect defect, boolean planted) {
         return new RunKey((planted ? "with " : "without ") + defect.id(), 0);
     }
 
-    private RunSettings settings(Scenario scenario, String text, boolean affected) {
+    private RunSettings settings(Scenario scenario, boolean affected) {
         return new RunSettings(
-                scenario, text, store.resolve(affected ? "with" : "without"), new LinkEngine.Auto(), READY_TIMEOUT);
+                scenario, store.resolve(affected ? "with" : "without"), new LinkEngine.Auto(), READY_TIMEOUT);
     }
 }

@@ -17,9 +17,7 @@ import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.histories.history.Requirements;
 import io.sunder.testkit.mutant.Mutant;
 import io.sunder.testkit.oracle.SegmentJournal;
 import java.io.IOException;
@@ -53,7 +51,10 @@ final class ComparedEpisodes {
     }
 
     static Scenario generated(long seed) {
-        return ScenarioFile.parse("episode.yaml", LossyEpisode.scenario(seed)).requiring(Requirements.CONTRACT);
+        return ScenarioFile.parse("episode.yaml", LossyEpisode.scenario(seed))
+                .document()
+                .adding("require", List.of("contract"))
+                .compile();
     }
 
     static Scenario mutated(Mutant mutant) {
@@ -97,7 +98,6 @@ final class ComparedEpisodes {
     private RunSettings settings(Scenario scenario, List<String> jvmOptions) {
         return new RunSettings(
                 scenario,
-                ScenarioWriter.text(scenario),
                 store,
                 new LinkEngine.Embedded(),
                 RunSettings.DEFAULT_READY_TIMEOUT,

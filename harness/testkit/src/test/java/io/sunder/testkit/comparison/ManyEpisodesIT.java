@@ -95,7 +95,10 @@ class ManyEpisodesIT {
         }
         for (int i = 0; i < count / EPISODES_PER_MUTANT_RUN; i++) {
             for (Mutant mutant : Mutant.TUNING) {
-                scenarios.add(ComparedEpisodes.mutated(mutant).withSeed(firstSeed + i));
+                scenarios.add(ComparedEpisodes.mutated(mutant)
+                        .document()
+                        .with("seed", firstSeed + i)
+                        .compile());
             }
         }
         return scenarios;

@@ -2,6 +2,7 @@ package io.sunder.testkit.corpus;
 
 import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import java.util.stream.Stream;
@@ -11,7 +12,7 @@ record BugScenario(Scenario scenario, ReproducedBug bug) {
     static Stream<BugScenario> all() {
         return ScenarioLibrary.names().stream().flatMap(name -> {
             String text = ScenarioLibrary.text(name).orElseThrow();
-            return ReproducedBug.of(name, text).stream()
+            return ReproducedBug.of(ScenarioDocument.parse(name, text)).stream()
                     .map(bug -> new BugScenario(ScenarioFile.parse(name, text), bug));
         });
     }

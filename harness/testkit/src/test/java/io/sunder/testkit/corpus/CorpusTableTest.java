@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.history.Requirements;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,9 @@ class CorpusTableTest {
         Corpus corpus = new Corpus(directory);
         CorpusEntry saved = new CorpusEntry("a", "name: a", Optional.empty());
         RunDirectory run = RunDirectory.of(Files.createDirectory(directory.resolve("a")));
-        Files.writeString(run.scenario(), saved.plan(directory).settings().text());
+        Files.writeString(
+                run.scenario(),
+                ScenarioWriter.file(saved.plan(directory).settings().scenario()));
         List<CorpusRow> rows = new ArrayList<>(corpus.check(List.of(saved), Requirements.DEFAULT));
         Files.writeString(run.path().resolve(Corpus.COMPLETE), "");
         rows.addAll(corpus.check(

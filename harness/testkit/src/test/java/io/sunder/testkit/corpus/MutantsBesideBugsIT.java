@@ -12,7 +12,6 @@ import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.defect.Attribution;
 import io.sunder.testkit.mutant.Mutant;
@@ -50,7 +49,11 @@ class MutantsBesideBugsIT {
                     .filter(mutant -> bug.known.anomalies().stream().anyMatch(mutant::canCause))
                     .toList();
             for (Mutant mutant : takingEffect(related, bug.scenario)) {
-                outcomes.add(examine(mutant, bug, bug.scenario, bug.scenario.withFaults(List.of())));
+                outcomes.add(examine(
+                        mutant,
+                        bug,
+                        bug.scenario,
+                        bug.scenario.document().withFaults(List.of()).compile()));
             }
         }
 
@@ -69,8 +72,10 @@ class MutantsBesideBugsIT {
         for (Bug bug : bugs()) {
             for (Mutant mutant :
                     mutants().filter(one -> resembles(one, bug, savedRuns)).toList()) {
-                Scenario own =
-                        ScenarioFile.parse(mutant.name(), mutant.scenarioText()).requiring(Requirements.CONTRACT);
+                Scenario own = ScenarioFile.parse(mutant.name(), mutant.scenarioText())
+                        .document()
+                        .adding("require", List.of("contract"))
+                        .compile();
                 if (own.workload().kind().equals(bug.scenario.workload().kind())) {
                     Scenario alone = ScenarioSequence.withSettingsOf(own, bug.scenario);
                     outcomes.add(examine(mutant, bug, ScenarioSequence.of(alone, own, bug.scenario), alone));
@@ -94,7 +99,12 @@ class MutantsBesideBugsIT {
                 .filter(one -> one.toString().matches(System.getProperty("sunder.bugs", ".*")))
                 .flatMap(one -> Recognizers.bugs().stream()
                         .filter(known -> known.ticket().equalsIgnoreCase(one.toString()))
-                        .map(known -> new Bug(known, one.scenario().requiring(Requirements.CONTRACT))))
+                        .map(known -> new Bug(
+                                known,
+                                one.scenario()
+                                        .document()
+                                        .adding("require", List.of("contract"))
+                                        .compile())))
                 .toList();
     }
 

@@ -5,6 +5,8 @@ import io.sunder.harness.fault.admin.ElectFault;
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -19,6 +21,17 @@ final class ScenarioSequence {
     /** The time for the elections between the two parts. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
+    private static final List<String> LIMITS = List.of(
+            "after-last-heal",
+            "recovery-limit",
+            "min-acknowledged",
+            "unavailable-limit",
+            "max-unavailable",
+            "max-send-latency",
+            "trace-limit-mb",
+            "allow-missing-evidence",
+            "unchecked-settings");
+
     private ScenarioSequence() {}
 
     /** Returns a scenario with the settings and topics that it lacks taken from another one. */
@@ -30,15 +43,19 @@ final class ScenarioSequence {
                         topic.name(), topic, (own, more) -> own.withConfig(union(own.config(), more.config()))));
         WorkloadSettings own = scenario.workload();
         WorkloadSettings more = other.workload();
-        return scenario.withTopics(List.copyOf(topics.values()))
-                .withCluster(scenario.cluster()
-                        .withControllers(Math.max(
+        return scenario.inFull()
+                .withTopics(List.copyOf(topics.values()))
+                .with(
+                        "controllers",
+                        Math.max(
                                 scenario.cluster().controllers(),
                                 other.cluster().controllers()))
-                        .withProperties(union(
-                                scenario.cluster().properties(), other.cluster().properties())))
+                .with(
+                        "properties",
+                        union(scenario.cluster().properties(), other.cluster().properties()))
                 .withWorkload(new WorkloadSettings(own.kind(), union(own.values(), more.values()))
-                        .with(Workload.PRODUCER, union(own.get(Workload.PRODUCER), more.get(Workload.PRODUCER))));
+                        .with(Workload.PRODUCER, union(own.get(Workload.PRODUCER), more.get(Workload.PRODUCER))))
+                .compile();
     }
 
     private static <K, V> Map<K, V> union(Map<K, V> preferred, Map<K, V> others) {
@@ -75,10 +92,15 @@ final class ScenarioSequence {
                     fault.duration(),
                     fault.fault()));
         }
-        return base.withLimits(
-                        second.limits().withTime(start.plus(second.limits().time())))
+        Map<String, Object> limits = ScenarioWriter.entries(second);
+        ScenarioDocument joined = base.inFull()
                 .withFaults(
-                        faults.stream().map(fault -> fault.withOptional(true)).toList());
+                        faults.stream().map(fault -> fault.withOptional(true)).toList(),
+                        start.plus(second.limits().time()));
+        for (String key : LIMITS) {
+            joined = limits.containsKey(key) ? joined.with(key, limits.get(key)) : joined.without(key);
+        }
+        return joined.compile();
     }
 
     private static Anchor later(Anchor anchor, Duration by) {

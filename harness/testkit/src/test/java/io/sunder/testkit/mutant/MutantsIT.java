@@ -10,7 +10,6 @@ import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.defect.Attribution;
 import java.nio.file.Path;
@@ -41,10 +40,13 @@ class MutantsIT {
         List<String> defects = List.of(mutant.name());
         Scenario written = ScenarioFile.parse(
                         mutant.name(), mutant.scenarioText(), DefectCatalogue.plant(Overrides.NONE, defects))
-                .requiring(Requirements.CONTRACT);
+                .document()
+                .adding("require", List.of("contract"))
+                .compile();
         List<String> misses = new ArrayList<>();
         for (int i = 0; i < SEEDS; i++) {
-            Scenario scenario = written.withSeed(written.seed() + i);
+            Scenario scenario =
+                    written.document().with("seed", written.seed() + i).compile();
             RunSummary result = attribution.simulate(scenario);
             List<AnomalyKind> suspects = Attribution.suspects(mutant.name(), result);
             if (!suspects.isEmpty()) {

@@ -203,10 +203,11 @@ class ExactReplayIT {
 
     private static String scenario(Path application, long seed) {
         Scenario base = ScenarioFile.parse(application.toString(), ScenarioFile.text(application))
-                .withSeed(seed)
-                .withFaults(List.of())
-                .withoutNemesis()
-                .withTimeLimit(Duration.ofSeconds(8));
+                .inFull()
+                .withFaults(List.of(), Duration.ofSeconds(8))
+                .without("nemesis")
+                .with("seed", seed)
+                .compile();
         return ScenarioWriter.text(base).replace("faults: []\n", "")
                 + """
         faults:

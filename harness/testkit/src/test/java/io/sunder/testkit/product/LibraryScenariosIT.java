@@ -17,7 +17,6 @@ import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -27,7 +26,6 @@ import io.sunder.histories.verdict.FaultyStep.Mechanism;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.simulator.SimulatorJdk;
 import io.sunder.workloads.time.Clock;
-import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -218,8 +216,11 @@ class LibraryScenariosIT {
     }
 
     private RunResult simulateValid(String name, String target, int rate) throws InterruptedException {
-        Scenario scenario = library(name).withTarget(target);
-        return simulateValid(scenario.withWorkload(scenario.workload().with(Workload.RATE, rate)));
+        return simulateValid(library(name)
+                .document()
+                .withTarget(target)
+                .with("workload.rate", rate)
+                .compile());
     }
 
     /** Asserts that the verdict is valid, and that every fault has a witness. */
@@ -233,7 +234,6 @@ class LibraryScenariosIT {
     private RunResult simulate(Scenario scenario) throws InterruptedException {
         RunSettings settings = new RunSettings(
                 scenario,
-                ScenarioWriter.text(scenario),
                 store,
                 new LinkEngine.Auto(),
                 RunSettings.DEFAULT_READY_TIMEOUT,

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.extension.kafka.admin.CleanFault;
 import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.TopicSpec;
@@ -53,8 +54,8 @@ class ScenarioLibraryTest {
                     || guarantees.retention().isPresent();
             // The expected violation is the witness, unless the scenario's faults must also show that a release is
             // fixed.
-            boolean onlyFails = ReproducedBug.of(
-                            name, ScenarioLibrary.text(name).orElseThrow())
+            boolean onlyFails = ReproducedBug.of(ScenarioDocument.parse(
+                            name, ScenarioLibrary.text(name).orElseThrow()))
                     .filter(bug -> bug.unaffected().isEmpty())
                     .isPresent();
             if (removes && !scenario.faults().isEmpty() && !onlyFails) {

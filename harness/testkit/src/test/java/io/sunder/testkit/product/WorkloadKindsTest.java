@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.WorkloadParser;
@@ -35,8 +36,10 @@ class WorkloadKindsTest {
     @MethodSource("settings")
     void everySettingIsReadBackAsItWasWritten(Workload workload, Setting<?> setting) {
         WorkloadSettings standard = WorkloadSettings.of(workload);
-        Scenario scenario =
-                ScenarioFile.parse("s.yaml", "name: x\nexpect: invalid").withWorkload(withAnother(standard, setting));
+        Scenario scenario = ScenarioDocument.parse("s.yaml", "name: x\nexpect: invalid")
+                .withWorkload(withAnother(standard, setting))
+                .compile();
+        assertEquals(withAnother(standard, setting), scenario.workload());
         assertNotEquals(standard, scenario.workload());
         assertEquals(scenario, ScenarioFile.parse("written", ScenarioWriter.text(scenario)));
     }

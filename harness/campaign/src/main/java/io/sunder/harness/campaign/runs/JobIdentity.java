@@ -7,6 +7,7 @@ import io.sunder.harness.run.trust.Seal.SecretDigest;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioSecrets;
 import io.sunder.harness.scenario.ScenarioWriter;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,7 +55,7 @@ public record JobIdentity(
     /** Returns the identity of a job whose runs differ from this one only in their seeds. */
     public static JobIdentity of(RunSettings run) {
         Scenario scenario = run.scenario();
-        Map<String, String> masked = ScenarioWriter.settings(scenario.withoutSecrets());
+        Map<String, String> masked = ScenarioWriter.settings(ScenarioSecrets.masked(scenario));
         Map<String, SecretDigest> secrets = new TreeMap<>();
         ScenarioWriter.settings(scenario).forEach((name, value) -> {
             if (!value.equals(masked.get(name))) {

@@ -2,11 +2,12 @@ package io.sunder.harness.campaign.runs;
 
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.scenario.ScenarioDocument;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -78,22 +79,22 @@ public final class Migrations {
 
     /** Migrates a scenario or a schedule of a run, whose {@code claim} had both guarantees and settings to assume. */
     public static String scenario(String source, String text) {
-        YamlValue root = YamlValue.parse(source, text);
-        YamlValue claim = root.isMap() ? root.map().get("claim") : null;
-        if (claim == null) {
+        ScenarioDocument file = ScenarioDocument.parse(source, text);
+        if (file.at("claim").isEmpty()) {
             return text;
         }
+        YamlValue claim = file.at("claim").get();
         Stream<String> words = claim.isMap()
                 ? claim.strings().entrySet().stream().map(Object::toString)
                 : claim.oneOrList().stream().map(YamlValue::text);
         Map<Boolean, List<String>> bySetting = words.collect(Collectors.partitioningBy(word -> word.contains("=")));
-        ObjectNode contract = JsonMapper.shared().createObjectNode();
+        Map<String, String> contract = new TreeMap<>();
         bySetting.getOrDefault(true, List.of()).stream()
                 .map(word -> word.split("=", 2))
                 .forEach(setting -> contract.put(setting[0], setting[1]));
-        JsonNode require = JsonMapper.shared().valueToTree(bySetting.getOrDefault(false, List.of()));
-        YamlText file = new YamlText(text).without(claim);
-        file = require.isEmpty() ? file : file.with(file.root(), "require", require.toString());
-        return (contract.isEmpty() ? file : file.with(file.root(), "contract", contract.toString())).text();
+        return file.without("claim")
+                .adding("require", bySetting.getOrDefault(false, List.of()))
+                .withAll("contract", contract)
+                .text();
     }
 }

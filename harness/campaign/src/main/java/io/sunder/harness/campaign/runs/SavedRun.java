@@ -4,6 +4,7 @@ import io.sunder.harness.broker.Capability;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.report.ReportFile;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.Privileges;
@@ -16,7 +17,9 @@ import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioSecrets;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.IoReason;
@@ -83,16 +86,37 @@ public record SavedRun(
                 : Optional.empty();
         RecordedSchedule changed = RecordedSchedule.read(run.schedule().toString(), current, overrides);
         boolean modified =
-                !changed.concrete().withoutSecrets().equals(recorded.concrete().withoutSecrets());
+                !ScenarioSecrets.masked(changed.concrete()).equals(ScenarioSecrets.masked(recorded.concrete()));
         return new SavedRun(run.path(), changed, HistoryCheck.check(run.history()), simulated, modified);
     }
 
     private static Scenario requestedScenario(RunDirectory run, TrustPolicy trust, Overrides overrides) {
         String source = run.scenario().toString();
         String text = ScenarioFile.text(run.scenario());
-        String current = Migrations.scenario(source, text);
-        trust.require(source, text, Privileges.of(ScenarioFile.parse(source, current)));
-        return ScenarioFile.parse(source, current, overrides);
+        // The command line of this run is not that of a later one.
+        String current = Migrations.scenario(source, text).replaceFirst("\\A(# as run by.*\n)+", "");
+        ScenarioDocument document = ScenarioDocument.parse(source, current);
+        trust.require(source, text, Privileges.of(document.compile()));
+        return overrides.compile(document);
+    }
+
+    /**
+     * Returns the scenario in the form that its author gave it, with the options of the run. Returns empty if Sunder
+     * generated it or any of its faults, or if the runtime cannot inject all of them.
+     *
+     * @throws ScenarioException if its file needs the user's consent
+     */
+    public Optional<Scenario> written(TrustPolicy trust, Overrides overrides) {
+        RunDirectory run = RunDirectory.of(directory);
+        if (!omittedFaults().isEmpty() || !Files.isRegularFile(run.scenario())) {
+            return Optional.empty();
+        }
+        Scenario requested = requestedScenario(run, trust, overrides);
+        List<String> ids = requested.faults().stream().map(FaultSpec::id).toList();
+        boolean isGenerated = requested.nemesis().isPresent()
+                || !schedule.concrete().faults().stream().map(FaultSpec::id).allMatch(ids::contains)
+                || ScenarioFile.text(run.scenario()).endsWith(ScenarioWriter.text(requested));
+        return isGenerated ? Optional.empty() : Optional.of(requested);
     }
 
     /** Opens a run that was made here or has no privileges. */
@@ -257,8 +281,7 @@ public record SavedRun(
 
     /** Plans a run of a scenario with this run's runtime, link engine, images and timeouts. */
     public PlannedRun plan(Scenario scenario, Path store) {
-        return PlannedRun.of(
-                ScheduleFile.replaySettings(schedule.run(), scenario, ScenarioWriter.textWithSecrets(scenario), store));
+        return PlannedRun.of(ScheduleFile.replaySettings(schedule.run(), scenario, store));
     }
 
     private static RunDirectory find(String name, Path store) {

@@ -2,9 +2,12 @@ package io.sunder.harness.campaign.shrink;
 
 import io.sunder.harness.campaign.shrink.Shrinker.Reduction;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
+import io.sunder.harness.scenario.UncheckedSettings;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.TxnWorkload;
 import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,12 +23,12 @@ final class LoadReductions {
     static List<Reduction> all() {
         return List.of(
                 workload(Workload.PRODUCERS, 1),
-                new Reduction(Workload.IN_FLIGHT.key(), LoadReductions::inFlight),
+                workload(Workload.IN_FLIGHT, 1, LIMITED_IN_FLIGHT),
                 workload(Workload.CONSUMERS, 0),
                 workload(Workload.END_OFFSET_READERS, 0),
                 workload(TxnWorkload.TRANSACTORS, 1),
                 workload(TxnWorkload.SENDS, 1),
-                new Reduction("rate", LoadReductions::rate));
+                workload(Workload.RATE, MIN_RATE, LIMITED_RATE));
     }
 
     /** Returns whether a scenario has more nodes or partitions than another, or more load of the same workload. */
@@ -53,41 +56,27 @@ final class LoadReductions {
         return isLimit && value == 0 ? Integer.MAX_VALUE : value;
     }
 
-    private static List<Scenario> inFlight(Scenario scenario) {
-        if (!scenario.workload().has(Workload.IN_FLIGHT)) {
-            return List.of();
-        }
-        int current = scenario.workload().get(Workload.IN_FLIGHT);
-        return with(Workload.IN_FLIGHT, scenario, current == 0 ? List.of(1, LIMITED_IN_FLIGHT) : between(1, current));
-    }
-
-    private static List<Scenario> rate(Scenario scenario) {
-        int current = scenario.workload().get(Workload.RATE);
-        return with(
-                Workload.RATE, scenario, current == 0 ? List.of(MIN_RATE, LIMITED_RATE) : between(MIN_RATE, current));
-    }
-
-    /** Reduces one numeric setting, if the workload has it. */
     private static Reduction workload(Setting<Integer> setting, int minimum) {
-        return new Reduction(
-                setting.key(),
-                scenario -> scenario.workload().has(setting)
-                        ? with(
-                                setting,
-                                scenario,
-                                between(minimum, scenario.workload().get(setting)))
-                        : List.of());
+        return workload(setting, minimum, minimum);
+    }
+
+    /** Reduces one numeric setting, if the workload has it. In place of no limit, it also tries {@code limit}. */
+    private static Reduction workload(Setting<Integer> setting, int minimum, int limit) {
+        return new Reduction(setting.key(), scenario -> {
+            int current = scenario.workload().has(setting) ? amount(scenario, setting) : minimum;
+            return (current == Integer.MAX_VALUE ? List.of(minimum, limit) : between(minimum, current))
+                    .stream()
+                            .map(number -> with(scenario, scenario.workload().with(setting, number)))
+                            .toList();
+        });
     }
 
     /** Fewer clients, or fewer sends in flight, may no longer offer the rate, which is then only an upper limit. */
-    private static List<Scenario> with(Setting<Integer> setting, Scenario scenario, List<Integer> numbers) {
-        return numbers.stream()
-                .map(number -> scenario.withWorkload(scenario.workload().with(setting, number)))
-                .map(reduced -> reduced.workload().hasWrittenRate()
-                                && !reduced.workload().isOpenLoop()
-                        ? reduced.withUnchecked(List.of(Workload.RATE.key()))
-                        : reduced)
-                .toList();
+    private static ScenarioDocument with(Scenario scenario, WorkloadSettings load) {
+        ScenarioDocument reduced = scenario.document().withWorkload(load);
+        return (load.hasWrittenRate() && !load.isOpenLoop())
+                ? reduced.adding(UncheckedSettings.KEY, List.of(Workload.RATE.key()))
+                : reduced;
     }
 
     /** Returns the minimum and the value halfway to it, as far as they are below the current value. */

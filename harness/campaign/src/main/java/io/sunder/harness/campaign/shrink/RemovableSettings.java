@@ -2,13 +2,10 @@ package io.sunder.harness.campaign.shrink;
 
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.broker.KafkaConfiguration;
-import io.sunder.harness.broker.Security;
-import io.sunder.harness.broker.Target;
 import io.sunder.harness.scenario.Defaults;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
-import io.sunder.harness.scenario.TopicSpec;
-import io.sunder.workloads.workload.Setting;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.util.ArrayList;
@@ -16,114 +13,72 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 
 /**
  * The settings of nodes, topics and clients that could return to Kafka's defaults: those that a scenario lists, and
  * those that {@link Defaults#SUNDER} implies.
  */
 final class RemovableSettings {
-    private final List<UnaryOperator<Scenario>> settings = new ArrayList<>();
 
-    /** The scenario with Kafka's defaults, and without any of the settings. */
-    private final Scenario bare;
+    private final List<String> paths = new ArrayList<>();
+
+    /** The scenario with Kafka's defaults, in which all of the settings are listed. */
+    private ScenarioDocument listing;
 
     RemovableSettings(Scenario scenario) {
         ClusterSettings cluster = scenario.cluster();
-        Target target = scenario.target();
-        Map<String, String> fixed = new HashMap<>(cluster.properties());
+        WorkloadSettings workload = scenario.workload();
+        boolean isTuned = cluster.defaults() == Defaults.SUNDER;
+        listing = scenario.inFull().with("defaults", Defaults.KAFKA);
         // The properties of an existing cluster give access to it.
-        fixed.keySet()
-                .removeIf(
-                        name -> target.existingCluster().isEmpty() && !name.startsWith(BuiltInBroker.DEFECT_PROPERTY));
-        bare = scenario.withCluster(new ClusterSettings(
-                        cluster.brokers(),
-                        cluster.controllers(),
-                        fixed,
-                        cluster.images(),
-                        Map.of(),
-                        Defaults.KAFKA,
-                        Security.NONE,
-                        cluster.jvm()))
-                .withTopics(scenario.topics().stream()
-                        .map(topic -> topic.withConfig(Map.of()))
-                        .toList())
-                .withWorkload(
-                        scenario.workload().with(Workload.PRODUCER, Map.of()).with(Workload.CONSUMER, Map.of()));
-        addNodes(cluster, target);
-        scenario.topics().forEach(this::addTopic);
-        addClients(scenario.workload(), cluster.defaults());
-    }
-
-    /** Returns each setting as the change that adds it to a scenario. Related settings are next to each other. */
-    List<UnaryOperator<Scenario>> all() {
-        return List.copyOf(settings);
-    }
-
-    /** Returns the scenario with Kafka's defaults, except for some of {@link #all}, which it lists. */
-    Scenario only(List<UnaryOperator<Scenario>> kept) {
-        Scenario scenario = bare;
-        for (UnaryOperator<Scenario> setting : kept) {
-            scenario = setting.apply(scenario);
+        if (scenario.startsNodes()) {
+            boolean tunesNodes = isTuned && scenario.target().jvm().isPresent();
+            add(
+                    "properties",
+                    cluster.properties(),
+                    tunesNodes ? KafkaConfiguration.tuning(cluster.brokers()) : Map.of(),
+                    KafkaConfiguration.kafkaDefaults());
+            paths.removeIf(path -> path.startsWith("properties." + BuiltInBroker.DEFECT_PROPERTY));
         }
-        return scenario;
-    }
-
-    private void addNodes(ClusterSettings cluster, Target target) {
-        Map<String, String> properties = new TreeMap<>();
-        if (cluster.defaults() == Defaults.SUNDER && target.jvm().isPresent()) {
-            properties.putAll(
-                    implied(KafkaConfiguration.tuning(cluster.brokers()), KafkaConfiguration.kafkaDefaults()));
+        listing.at("security").ifPresent(_ -> paths.add("security"));
+        add("features", cluster.features(), Map.of(), Map.of());
+        for (int i = 0; i < scenario.topics().size(); i++) {
+            add("topics[" + i + "].config", scenario.topics().get(i).config(), Map.of(), Map.of());
         }
-        properties.putAll(cluster.properties());
-        properties.keySet().removeAll(bare.cluster().properties().keySet());
-        properties.forEach((name, value) -> settings.add(to -> to.withProperties(Map.of(name, value))));
-        if (!cluster.security().equals(Security.NONE)) {
-            settings.add(to -> to.withCluster(to.cluster().withSecurity(cluster.security())));
-        }
-        new TreeMap<>(cluster.features())
-                .forEach((name, level) ->
-                        settings.add(to -> to.withCluster(to.cluster().withFeature(name, level))));
-    }
-
-    private void addTopic(TopicSpec topic) {
-        new TreeMap<>(topic.config())
-                .forEach((name, value) -> settings.add(to -> to.withTopics(to.topics().stream()
-                        .map(each -> each.name().equals(topic.name())
-                                ? each.withConfig(plus(each.config(), name, value))
-                                : each)
-                        .toList())));
-    }
-
-    private void addClients(WorkloadSettings workload, Defaults defaults) {
-        WorkloadSettings kafka = defaults == Defaults.SUNDER ? workload.withKafkaDefaults() : workload;
+        WorkloadSettings kafka = isTuned ? workload.withKafkaDefaults() : workload;
         // A scenario has one set of properties for both kinds of producer.
         Map<String, Object> producer = new HashMap<>(workload.producerProperties());
         producer.putAll(workload.transactorProperties());
-        addClient(Workload.PRODUCER, workload, implied(producer, kafka.get(Workload.PRODUCER)));
-        addClient(Workload.CONSUMER, workload, implied(workload.consumerProperties(), kafka.get(Workload.CONSUMER)));
+        add("workload.producer", workload.get(Workload.PRODUCER), producer, kafka.get(Workload.PRODUCER));
+        add(
+                "workload.consumer",
+                workload.get(Workload.CONSUMER),
+                workload.consumerProperties(),
+                kafka.get(Workload.CONSUMER));
     }
 
-    private void addClient(
-            Setting<Map<String, String>> client, WorkloadSettings workload, Map<String, String> implied) {
-        Map<String, String> properties = new TreeMap<>(implied);
-        properties.putAll(workload.get(client));
-        properties.forEach((name, value) -> settings.add(to ->
-                to.withWorkload(to.workload().with(client, plus(to.workload().get(client), name, value)))));
+    /** Adds the written settings of a mapping, and the current ones that have another value with Kafka's defaults. */
+    private void add(String path, Map<String, ?> written, Map<String, ?> current, Map<String, String> ofKafka) {
+        Map<String, Object> settings = new TreeMap<>();
+        current.forEach((name, value) -> settings.put(name, value.toString()));
+        settings.keySet().retainAll(ofKafka.keySet());
+        settings.entrySet().removeIf(setting -> setting.getValue().equals(ofKafka.get(setting.getKey())));
+        settings.putAll(written);
+        listing = listing.withAll(path, settings);
+        settings.keySet().forEach(name -> paths.add(path + "." + name));
     }
 
-    /** Returns the current values of the settings that have another value with Kafka's defaults. */
-    private static Map<String, String> implied(Map<String, ?> current, Map<String, String> withKafkaDefaults) {
-        Map<String, String> implied = new HashMap<>();
-        current.forEach((name, value) -> implied.put(name, value.toString()));
-        implied.keySet().retainAll(withKafkaDefaults.keySet());
-        implied.entrySet().removeAll(withKafkaDefaults.entrySet());
-        return implied;
+    /** Returns the path of each setting. Related settings are next to each other. */
+    List<String> all() {
+        return List.copyOf(paths);
     }
 
-    private static Map<String, String> plus(Map<String, String> properties, String name, String value) {
-        Map<String, String> more = new HashMap<>(properties);
-        more.put(name, value);
-        return more;
+    /** Returns the scenario with Kafka's defaults, which lists {@link #all} settings except these. */
+    ScenarioDocument without(List<String> removed) {
+        ScenarioDocument edited = listing;
+        for (String path : removed) {
+            edited = edited.without(path);
+        }
+        return edited;
     }
 }

@@ -70,7 +70,11 @@ final class SeedStrategy implements ShrinkStrategy {
 
     private static List<Scenario> seeded(Scenario scenario, int seeds) {
         return IntStream.range(0, seeds)
-                .mapToObj(index -> scenario.withSeed(scenario.seed() + index))
+                .mapToObj(index -> index == 0
+                        ? scenario
+                        : scenario.document()
+                                .with("seed", scenario.seed() + index)
+                                .compile())
                 .toList();
     }
 

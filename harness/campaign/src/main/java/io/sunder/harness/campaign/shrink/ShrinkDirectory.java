@@ -4,12 +4,13 @@ import io.sunder.harness.campaign.runs.JobFile;
 import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunStore;
-import io.sunder.harness.campaign.runs.YamlText;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.trust.Seal;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
@@ -90,18 +91,14 @@ public final class ShrinkDirectory {
         Seal.ofThisUser().write(scenario(), text);
     }
 
-    /** Returns the file of a generated scenario that fails, with the lines of {@code heading} as leading comments. */
-    public static String text(Scenario generated, String heading) {
-        YamlText file = new YamlText(ScenarioWriter.text(generated));
-        String comments =
-                heading.strip().lines().map(line -> "# " + line + "\n").collect(Collectors.joining());
-        return comments
-                + file.root()
-                        .at(List.of("expect"))
-                        .filter(verdict -> verdict.is("valid"))
-                        .map(file::without)
-                        .orElse(file)
-                        .text();
+    /** Returns the file of a scenario that fails. A generated one gets the lines of {@code heading} as comments. */
+    static String text(Scenario scenario, String heading) {
+        if (!scenario.document().isGenerated()) {
+            return ScenarioWriter.file(scenario);
+        }
+        ScenarioDocument file = ScenarioDocument.parse(SCENARIO, ScenarioWriter.text(scenario));
+        return heading.strip().lines().map(line -> "# " + line + "\n").collect(Collectors.joining())
+                + (scenario.expected().equals(ExpectedVerdict.VALID) ? file.without("expect") : file).text();
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.sunder.harness.campaign.shrink;
 
 import io.sunder.harness.campaign.runs.ParallelRunner;
-import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.Proportion;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunStore;
@@ -20,8 +19,6 @@ import io.sunder.histories.history.SunderException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,7 +31,6 @@ final class ShrinkJob implements ShrinkListener {
     private final ShrinkListener listener;
     private final Symptom symptom;
     private final Path store;
-    private final Optional<PartSearch> search;
 
     /** The real nodes on which the result was run, and how often it showed the anomaly there. */
     private record RealRuns(SavedRun run, Proportion rate) {}
@@ -56,7 +52,6 @@ final class ShrinkJob implements ShrinkListener {
         this.listener = listener;
         this.symptom = symptom;
         this.store = new RunStore(directory.path()).root();
-        this.search = task.written().map(PartSearch::new);
     }
 
     /** See {@link ShrinkTask#shrink}. */
@@ -67,14 +62,12 @@ final class ShrinkJob implements ShrinkListener {
         Shrinker shrinker = simulated
                 ? Shrinker.forSimulation(rerun, symptom, task.times(), task.jobs(), directory.path(), budget, this)
                 : new Shrinker(rerun, symptom, task.times(), directory.path(), budget, this);
-        ShrinkResult result = search.isPresent()
-                ? search.get().run(shrinker)
-                : shrinker.shrink(
-                        task.original(), task.run().schedule().concrete(), simulated ? task.anomalyTimes() : List.of());
+        ShrinkResult result = shrinker.shrink(
+                task.original(), task.run().schedule().concrete(), simulated ? task.anomalyTimes() : List.of());
         if (result.smallest().isEmpty() || result.originalRate().hits() == 0) {
             return new ShrinkReport(task, result, "", Optional.empty(), List.of(), "", false);
         }
-        return save(simulated ? withCompleteRun(preferFailingOn(real, result)) : result);
+        return save(simulated ? withCompleteRun(preferFailingOn(real, result)) : result, shrinker);
     }
 
     @Override
@@ -87,7 +80,7 @@ final class ShrinkJob implements ShrinkListener {
     public void decided(Decision decision) {
         listener.decided(decision);
         if (decision.kept() && decision.rate().hits() > 0) {
-            directory.writeScenario(text(decision.candidate(), ""));
+            directory.writeScenario(ShrinkDirectory.text(decision.candidate(), ""));
         }
     }
 
@@ -117,21 +110,16 @@ final class ShrinkJob implements ShrinkListener {
 
     /** Only the runs that show the anomaly are kept. */
     private CandidateEvaluator evaluatorOn(SavedRun run) {
-        Rerun rerun = candidate -> runner.sample(plan(run, candidate))
+        Rerun rerun = candidate -> runner.sample(run.plan(candidate, store))
                 .map(result -> symptom.isShownBy(result) ? result : result.deleteRun());
         return new CandidateEvaluator(
                 rerun, run.runtime().name(), symptom, new ResultFile(directory.path()), budget, listener);
     }
 
-    /** Plans a run whose directory gets the same file as the user does. */
-    private PlannedRun plan(SavedRun run, Scenario scenario) {
-        return PlannedRun.of(run.plan(scenario, store).settings().withScenario(scenario, text(scenario, "")));
-    }
-
     /** Simulated candidates get neither a report nor a replay. This runs the result with both. */
     private ShrinkResult withCompleteRun(ShrinkResult result) throws InterruptedException {
         Optional<RunSummary> complete =
-                runner.sample(plan(task.run(), result.smallest().orElseThrow()));
+                runner.sample(task.run().plan(result.smallest().orElseThrow(), store));
         if (complete.filter(symptom::isShownBy).isEmpty()) {
             return result.unfinishedBecause(complete.map(last ->
                             "the smallest scenario did not show the anomaly again with its seed: " + last.reason())
@@ -143,10 +131,10 @@ final class ShrinkJob implements ShrinkListener {
                 shown, complete.get().provenance().map(Provenance::settings).orElse(List.of()));
     }
 
-    private ShrinkReport save(ShrinkResult result) {
+    private ShrinkReport save(ShrinkResult result, Shrinker shrinker) {
         Scenario smallest = result.smallest().orElseThrow();
         String evidence = "shown " + task.describe(smallest, result.rate()) + describeRealRuns();
-        directory.writeScenario(text(
+        directory.writeScenario(ShrinkDirectory.text(
                 smallest,
                 task.anomaly().json() + ": " + evidence + "\n" + String.join("\n", result.describeSettings())));
         // If nothing could be removed, the runs of the result have been deleted. The run from which shrinking started
@@ -159,7 +147,7 @@ final class ShrinkJob implements ShrinkListener {
                 result,
                 ShrinkReport.command(directory.scenario(), best.schedule().run()),
                 Optional.of(directory.writeHistory(run, task.anomaly())),
-                search.map(parts -> answers(parts, smallest)).orElse(List.of()),
+                shrinker.answers(smallest),
                 evidence,
                 best.runtime().hasRealNodes());
         RunDirectory.write(directory.summary(), report.markdown());
@@ -176,21 +164,5 @@ final class ShrinkJob implements ShrinkListener {
                         : "; on " + real.run.runtime().nodes() + ", neither it nor the original showed the anomaly in "
                                 + real.rate.runs() + " runs")
                 .orElse("; not confirmed on real nodes" + whyNotOnRealNodes);
-    }
-
-    private static List<String> answers(PartSearch search, Scenario smallest) {
-        List<String> lines = new ArrayList<>();
-        search.answers(smallest).stream()
-                .sorted(Comparator.comparing(PartSearch.Answer::need))
-                .forEach(answer ->
-                        lines.add(String.format("%-11s %s", answer.need().words(), answer.part())
-                                + (answer.reason().isEmpty() ? "" : " (" + answer.reason() + ")")));
-        search.shortened(smallest).forEach(phrase -> lines.add("shortened   " + phrase));
-        return lines;
-    }
-
-    /** Returns the file of a candidate. Only a generated one gets the heading. */
-    private String text(Scenario candidate, String heading) {
-        return search.map(parts -> parts.text(candidate)).orElseGet(() -> ShrinkDirectory.text(candidate, heading));
     }
 }

@@ -27,14 +27,14 @@ import java.util.stream.Stream;
  * The task of shrinking a saved run.
  *
  * @param run a run that shows the anomaly
- * @param written the file from which parts are removed; if empty, the result is written anew, with every value
+ * @param written the run's {@linkplain SavedRun#written written} scenario; if empty, the result has every value
  * @param anomaly the broken guarantee or the anomaly that every smaller scenario must show
  * @param exact whether to use the recorded node ids and times instead of the planned roles and events
  * @param times the number of runs of the original; in simulation, the maximum number of seeds per candidate
  * @param jobs the number of simulations that run at a time
  */
 public record ShrinkTask(
-        SavedRun run, Optional<WrittenScenario> written, AnomalySelector anomaly, boolean exact, int times, int jobs) {
+        SavedRun run, Optional<Scenario> written, AnomalySelector anomaly, boolean exact, int times, int jobs) {
     private static final int MIN_REAL_TIMES = 3;
 
     /** Throws a {@link UsageException} if {@code times} is too low to compare rates on real nodes. */
@@ -73,7 +73,7 @@ public record ShrinkTask(
 
     /** Returns the scenario to start from. */
     public Scenario original() {
-        return written.map(WrittenScenario::scenario).orElseGet(() -> run.scenario(exact));
+        return written.orElseGet(() -> run.scenario(exact).inFull().compile());
     }
 
     /**

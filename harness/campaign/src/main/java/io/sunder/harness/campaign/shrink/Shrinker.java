@@ -11,12 +11,10 @@ import io.sunder.harness.campaign.shrink.CandidateEvaluator.ShrinkStoppedExcepti
 import io.sunder.harness.campaign.shrink.ShrinkResult.Decision;
 import io.sunder.harness.campaign.shrink.ShrinkStrategy.Evaluation;
 import io.sunder.harness.error.RunException;
-import io.sunder.harness.error.ScenarioException;
-import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.TrivialSteps;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.explain.DeltaDebugging;
 import io.sunder.histories.history.Provenance;
@@ -32,8 +30,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Minimizes a scenario that shows a symptom. It reduces the faults by delta debugging, and then applies the other
- * reductions greedily until none succeeds. Last, it returns settings to Kafka's defaults, again by delta debugging. A
+ * Minimizes a scenario that shows a symptom, by editing its {@link ScenarioDocument}. From a written file it only removes
+ * parts, and answers for each. In a generated document it also reduces the load, and returns to Kafka's defaults. A
  * {@link ShrinkStrategy} decides which candidates are good enough, and whether the result must be confirmed. The same
  * results lead to the same decisions, so a new instance on the same directory resumes an interrupted one. Each instance
  * shrinks once.
@@ -46,7 +44,10 @@ public final class Shrinker {
     private final RunStore runs;
     private final ShrinkListener listener;
     private final List<Decision> decisions = new ArrayList<>();
-    private final Map<Scenario, Proportion> rejected = new HashMap<>();
+    private Optional<PartSearch> search = Optional.empty();
+
+    /** By the settings of the candidate, which omit its seed. */
+    private final Map<Map<String, String>, Proportion> rejected = new HashMap<>();
 
     /** The original and the accepted candidates, the smallest first. */
     private final Deque<Evaluation> accepted = new ArrayDeque<>();
@@ -55,13 +56,13 @@ public final class Shrinker {
      * One way to make a scenario smaller.
      *
      * @param name the reduced quantity, such as {@code time limit}
-     * @param candidates returns smaller scenarios, the smallest first; none if nothing can be removed
+     * @param candidates returns smaller documents, which may be invalid, the smallest first; none if nothing can be removed
      */
-    record Reduction(String name, Function<Scenario, List<Scenario>> candidates) {}
+    record Reduction(String name, Function<Scenario, List<ScenarioDocument>> candidates) {}
 
     /** A series of reductions whose result is then confirmed. */
     @FunctionalInterface
-    interface Phase {
+    private interface Phase {
         void run() throws InterruptedException;
     }
 
@@ -124,24 +125,35 @@ public final class Shrinker {
      */
     public ShrinkResult shrink(Scenario original, Scenario concrete, List<Duration> anomalyTimes)
             throws InterruptedException {
-        FaultTimes faultTimes = new FaultTimes(concrete);
+        FaultTimes times = new FaultTimes(concrete);
+        if (!original.document().isGenerated()) {
+            PartSearch parts = new PartSearch(new ScenarioParts(original, times), this);
+            search = Optional.of(parts);
+            return minimize(parts.original(), parts::removeFaults, parts::removeAll, parts::shorten);
+        }
         List<Reduction> reductions = new ArrayList<>();
-        reductions.add(new Reduction("faults", faultTimes::withoutOneFault));
-        reductions.addAll(new TimeReductions(faultTimes).all());
+        reductions.add(new Reduction("faults", scenario -> withoutOneFault(new ScenarioParts(scenario, times))));
+        reductions.addAll(new TimeReductions(times).all());
         reductions.addAll(PartitionReductions.all());
         reductions.addAll(LoadReductions.all());
         return minimize(
                 original,
                 () -> {
-                    reduce(new TimeReductions(faultTimes).endAfter(anomalyTimes));
-                    reduceFaults(smallest(), faultTimes);
+                    reduce(new TimeReductions(times).endAfter(anomalyTimes));
+                    ScenarioParts parts = new ScenarioParts(smallest(), times);
+                    removeGroups("faults", parts.faults(), parts::without);
                     reduceGreedily(reductions);
                 },
                 this::reduceSettings);
     }
 
+    /** Returns whether each part of a written file is needed, given the result. Empty for a generated scenario. */
+    List<String> answers(Scenario result) {
+        return search.map(parts -> parts.answers(result)).orElse(List.of());
+    }
+
     /** Measures the original, and then runs and confirms each phase. */
-    ShrinkResult minimize(Scenario original, Phase... phases) throws InterruptedException {
+    private ShrinkResult minimize(Scenario original, Phase... phases) throws InterruptedException {
         try {
             Evaluation measured = strategy.original(original);
             decide("original", measured, true);
@@ -179,14 +191,24 @@ public final class Shrinker {
         return accepted.getFirst().scenario();
     }
 
-    private void reduceFaults(Scenario original, FaultTimes faultTimes) throws InterruptedException {
-        List<FaultSpec> needed = DeltaDebugging.minimal(
-                original.faults(),
-                faults -> !faults.isEmpty() && tryCandidate("faults", faultTimes.only(original, faults)),
+    private static List<ScenarioDocument> withoutOneFault(ScenarioParts parts) {
+        return parts.faults().stream()
+                .map(fault -> parts.without(List.of(fault)))
+                .toList();
+    }
+
+    /** Removes as many of some parts as possible, but not all, by delta debugging. */
+    private <T> void removeGroups(String step, List<T> all, Function<List<T>, ScenarioDocument> without)
+            throws InterruptedException {
+        DeltaDebugging.minimal(
+                all,
+                kept -> !kept.isEmpty()
+                        && tryCandidate(
+                                step,
+                                without.apply(all.stream()
+                                        .filter(part -> !kept.contains(part))
+                                        .toList())),
                 Integer.MAX_VALUE);
-        if (needed.size() == 1) {
-            tryCandidate("faults", original.withFaults(List.of()));
-        }
     }
 
     /**
@@ -219,9 +241,8 @@ public final class Shrinker {
         }
         requireSameCauses();
         RemovableSettings settings = new RemovableSettings(smallest());
-        if (!tryCandidate("settings", settings.only(List.of()))) {
-            DeltaDebugging.minimal(
-                    settings.all(), kept -> tryCandidate("settings", settings.only(kept)), Integer.MAX_VALUE);
+        if (!tryCandidate("settings", settings.without(settings.all()))) {
+            removeGroups("settings", settings.all(), settings::without);
         }
     }
 
@@ -239,7 +260,7 @@ public final class Shrinker {
     }
 
     private void reduce(Reduction reduction) throws InterruptedException {
-        for (Scenario candidate : reduction.candidates.apply(smallest())) {
+        for (ScenarioDocument candidate : reduction.candidates.apply(smallest())) {
             if (tryCandidate(reduction.name, candidate)) {
                 reduce(reduction);
                 return;
@@ -247,18 +268,33 @@ public final class Shrinker {
         }
     }
 
-    /** Returns whether the candidate was accepted. A candidate that is not a valid scenario file is not run. */
-    boolean tryCandidate(String step, Scenario candidate) throws InterruptedException {
-        Scenario parsed;
-        try {
-            parsed = normalized(candidate.withSeed(smallest().seed()));
-        } catch (ScenarioException e) {
+    /** Returns a candidate with the seed of the smallest scenario, or empty if it is invalid. */
+    Optional<Scenario> compile(ScenarioDocument candidate) {
+        long seed = smallest().seed();
+        return ScenarioParts.compiled(candidate)
+                .map(valid -> valid.seed() == seed
+                        ? valid
+                        : candidate.with("seed", seed).compile());
+    }
+
+    /** Continues with another document of the smallest scenario. */
+    void restate(Scenario equal) {
+        accepted.addFirst(new Evaluation(equal, accepted.removeFirst().sample(), true));
+        decisions.replaceAll(old -> old.candidate().equals(equal)
+                ? new Decision(old.step(), equal, old.rate(), old.seconds(), old.kept())
+                : old);
+    }
+
+    /** Returns whether the candidate was accepted. An invalid one is not run. */
+    boolean tryCandidate(String step, ScenarioDocument candidate) throws InterruptedException {
+        Optional<Scenario> valid = compile(candidate)
+                .filter(one -> !addsTrivialStep(one)
+                        && !one.equals(smallest())
+                        && rateOfRejected(one).isEmpty());
+        if (valid.isEmpty()) {
             return false;
         }
-        if (addsTrivialStep(parsed) || parsed.equals(smallest()) || rejected.containsKey(parsed.withSeed(0))) {
-            return false;
-        }
-        Evaluation evaluation = strategy.candidate(parsed);
+        Evaluation evaluation = strategy.candidate(valid.get());
         return decide(step, evaluation, evaluation.good());
     }
 
@@ -268,19 +304,15 @@ public final class Shrinker {
                 > TrivialSteps.in(smallest().schedule()).count();
     }
 
-    /** Returns a scenario as it is read from its file, or throws a {@link ScenarioException} if that is invalid. */
-    static Scenario normalized(Scenario scenario) {
-        return ScenarioFile.parse(scenario.name(), ScenarioWriter.textWithSecrets(scenario));
-    }
-
-    /** Returns how often a normalized candidate showed the symptom, if it was run and rejected. */
+    /** Returns how often a candidate showed the symptom, if it was run and rejected. */
     Optional<Proportion> rateOfRejected(Scenario candidate) {
-        return Optional.ofNullable(rejected.get(candidate.withSeed(0)));
+        return Optional.ofNullable(rejected.get(ScenarioWriter.settings(candidate)));
     }
 
-    /** Returns whether a scenario would be accepted, without accepting it. */
-    boolean shows(Scenario scenario) throws InterruptedException {
-        return strategy.candidate(scenario).good();
+    /** Returns whether a candidate would be accepted, without accepting it. */
+    boolean shows(ScenarioDocument candidate) throws InterruptedException {
+        Optional<Scenario> valid = compile(candidate);
+        return valid.isPresent() && strategy.candidate(valid.get()).good();
     }
 
     /**
@@ -306,7 +338,7 @@ public final class Shrinker {
         if (kept) {
             accepted.addFirst(evaluation);
         } else {
-            rejected.put(evaluation.scenario().withSeed(0), sample.rate());
+            rejected.put(ScenarioWriter.settings(evaluation.scenario()), sample.rate());
         }
         Decision decision = new Decision(step, evaluation.scenario(), sample.rate(), sample.seconds(), kept);
         decisions.add(decision);

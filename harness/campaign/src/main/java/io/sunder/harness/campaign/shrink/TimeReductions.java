@@ -3,11 +3,14 @@ package io.sunder.harness.campaign.shrink;
 import io.sunder.harness.campaign.shrink.Shrinker.Reduction;
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.ScheduleEntry;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Reductions that shorten the run and its faults. */
 final class TimeReductions {
@@ -26,7 +29,7 @@ final class TimeReductions {
         return List.of(
                 new Reduction("start earlier", this::startEarlier),
                 new Reduction("time limit", this::timeLimit),
-                new Reduction("all faults shorter", scenario -> halve(scenario, fault -> true)),
+                new Reduction("all faults shorter", scenario -> List.of(halve(scenario, _ -> true))),
                 new Reduction("one fault shorter", TimeReductions::halveOne));
     }
 
@@ -38,18 +41,27 @@ final class TimeReductions {
                         .map(time -> time.truncatedTo(ChronoUnit.MILLIS).plus(MARGIN))
                         .filter(limit ->
                                 limit.plus(MARGIN).compareTo(scenario.limits().time()) <= 0)
-                        .map(limit -> times.only(
-                                        scenario,
-                                        scenario.faults().stream()
-                                                .filter(fault ->
-                                                        times.start(fault).compareTo(limit) < 0)
-                                                .toList())
-                                .withTimeLimit(limit))
+                        .map(limit -> endingAt(scenario, limit))
                         .toList());
     }
 
+    private ScenarioDocument endingAt(Scenario scenario, Duration limit) {
+        ScenarioParts parts = new ScenarioParts(scenario, times);
+        List<ScheduleEntry> entries = scenario.schedule().entries();
+        ScenarioDocument early = parts.without(IntStream.range(0, entries.size())
+                .filter(i -> entries.get(i) instanceof FaultSpec fault
+                        && times.start(fault).compareTo(limit) >= 0)
+                .mapToObj(parts.faults()::get)
+                .toList());
+        return ScenarioParts.compiled(early).map(valid -> limited(valid, limit)).orElse(early);
+    }
+
+    private static ScenarioDocument limited(Scenario scenario, Duration limit) {
+        return scenario.document().withFaults(scenario.faults(), limit);
+    }
+
     /** Removes all, or half, of the idle time before the first fault. */
-    private List<Scenario> startEarlier(Scenario scenario) {
+    private List<ScenarioDocument> startEarlier(Scenario scenario) {
         Duration idle = scenario.faults().stream()
                 .map(times::start)
                 .min(Duration::compareTo)
@@ -60,22 +72,22 @@ final class TimeReductions {
                 : List.of(shift(scenario, idle), shift(scenario, idle.dividedBy(2)));
     }
 
-    private static Scenario shift(Scenario scenario, Duration earlier) {
-        return scenario.withFaults(scenario.faults().stream()
-                        .map(fault -> fault.withAnchor(shift(fault.anchor(), earlier)))
-                        .toList())
-                .withTimeLimit(scenario.limits().time().minus(earlier));
+    private static ScenarioDocument shift(Scenario scenario, Duration earlier) {
+        return scenario.document()
+                .withFaults(
+                        scenario.faults().stream()
+                                .map(fault -> fault.withAnchor(shift(fault.anchor(), earlier)))
+                                .toList(),
+                        scenario.limits().time().minus(earlier));
     }
 
     private static Anchor shift(Anchor anchor, Duration earlier) {
-        if (anchor instanceof Anchor.At at) {
-            return new Anchor.At(shift(at.time(), earlier));
-        }
-        if (anchor instanceof Anchor.On on) {
-            return new Anchor.On(
-                    on.condition(), shift(on.notBefore(), earlier), on.delay(), shift(on.within(), earlier));
-        }
-        return anchor;
+        return switch (anchor) {
+            case Anchor.At(Duration time) -> new Anchor.At(shift(time, earlier));
+            case Anchor.On on ->
+                new Anchor.On(on.condition(), shift(on.notBefore(), earlier), on.delay(), shift(on.within(), earlier));
+            case Anchor.Start _, Anchor.Step _ -> anchor;
+        };
     }
 
     private static Duration shift(Duration time, Duration earlier) {
@@ -83,7 +95,7 @@ final class TimeReductions {
     }
 
     /** Removes all, or half, of the idle time after the last fault. */
-    private List<Scenario> timeLimit(Scenario scenario) {
+    private List<ScenarioDocument> timeLimit(Scenario scenario) {
         Duration limit = scenario.limits().time();
         Duration minimum = scenario.faults().stream()
                 .map(times::end)
@@ -93,26 +105,24 @@ final class TimeReductions {
         return limit.minus(minimum).compareTo(MARGIN) < 0
                 ? List.of()
                 : List.of(
-                        scenario.withTimeLimit(minimum),
-                        scenario.withTimeLimit(minimum.plus(limit).dividedBy(2)));
+                        limited(scenario, minimum),
+                        limited(scenario, minimum.plus(limit).dividedBy(2)));
     }
 
-    private static List<Scenario> halveOne(Scenario scenario) {
-        return scenario.faults().size() < 2
-                ? List.of()
-                : scenario.faults().stream()
-                        .flatMap(fault -> halve(scenario, fault::equals).stream())
-                        .toList();
+    private static List<ScenarioDocument> halveOne(Scenario scenario) {
+        return scenario.faults().stream()
+                .map(fault -> halve(scenario, fault::equals))
+                .toList();
     }
 
-    /** Halves the duration of the selected faults. Returns no candidate if all of them are already short. */
-    private static List<Scenario> halve(Scenario scenario, Predicate<FaultSpec> selected) {
-        Scenario shorter = scenario.withFaults(scenario.faults().stream()
-                .map(fault -> selected.test(fault) && canBeHalved(fault)
-                        ? fault.withDuration(fault.duration().dividedBy(2))
-                        : fault)
-                .toList());
-        return shorter.equals(scenario) ? List.of() : List.of(shorter);
+    /** Halves the duration of the selected faults, unless they are already short. */
+    private static ScenarioDocument halve(Scenario scenario, Predicate<FaultSpec> selected) {
+        return scenario.document()
+                .withFaults(scenario.faults().stream()
+                        .map(fault -> (selected.test(fault) && canBeHalved(fault))
+                                ? fault.withDuration(fault.duration().dividedBy(2))
+                                : fault)
+                        .toList());
     }
 
     private static boolean canBeHalved(FaultSpec fault) {

@@ -20,12 +20,12 @@ import io.sunder.harness.campaign.shrink.ShrinkDirectory;
 import io.sunder.harness.campaign.shrink.ShrinkListener;
 import io.sunder.harness.campaign.shrink.ShrinkReport;
 import io.sunder.harness.campaign.shrink.ShrinkTask;
-import io.sunder.harness.campaign.shrink.WrittenScenario;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.run.trust.TrustPolicy;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalySelector;
@@ -180,7 +180,7 @@ final class FollowUps {
             SavedRun run, AnomalySelector anomaly, Symptom symptom, OtherViolations others, TimeBudget time)
             throws InterruptedException {
         ShrinkTask task =
-                new ShrinkTask(run, WrittenScenario.of(run, TrustPolicy.strict()), anomaly, false, SHRINK_RUNS, 1);
+                new ShrinkTask(run, run.written(TrustPolicy.strict(), Overrides.NONE), anomaly, false, SHRINK_RUNS, 1);
         ShrinkDirectory directory = new ShrinkDirectory(run.directory().resolve("shrink"));
         RunExecutor watched = others.watchCandidates(runner, task.original()).executor();
         ParallelRunner candidates = runner.with((planned, created) -> runCandidate(watched, planned, created, symptom));

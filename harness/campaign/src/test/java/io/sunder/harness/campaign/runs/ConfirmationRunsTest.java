@@ -32,7 +32,6 @@ class ConfirmationRunsTest {
     private PlannedRun attempt() {
         return PlannedRun.of(new RunSettings(
                 ScenarioFile.parse("hunt", "name: hunt\ntime-limit: 5s"),
-                "",
                 folder,
                 new LinkEngine.Embedded(),
                 Duration.ofMinutes(1)));

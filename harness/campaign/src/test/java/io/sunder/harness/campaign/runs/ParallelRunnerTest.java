@@ -55,7 +55,10 @@ class ParallelRunnerTest {
     private List<PlannedRun> attempts(int count) {
         return LongStream.rangeClosed(1, count)
                 .mapToObj(seed -> PlannedRun.of(new RunSettings(
-                        SCENARIO.withSeed(seed), "", directory, new LinkEngine.Auto(), Duration.ofMinutes(1))))
+                        SCENARIO.document().with("seed", seed).compile(),
+                        directory,
+                        new LinkEngine.Auto(),
+                        Duration.ofMinutes(1))))
                 .toList();
     }
 

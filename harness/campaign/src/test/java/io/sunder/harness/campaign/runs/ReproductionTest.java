@@ -34,7 +34,7 @@ class ReproductionTest {
 
     private Reproduction replay(Reproduction reproduction, RunSummary... results) throws InterruptedException {
         PlannedRun attempt = PlannedRun.of(new RunSettings(
-                ScenarioFile.parse("s", "name: s"), "", store, new LinkEngine.Auto(), Duration.ofMinutes(1)));
+                ScenarioFile.parse("s", "name: s"), store, new LinkEngine.Auto(), Duration.ofMinutes(1)));
         AtomicLong nanos = new AtomicLong();
         for (RunSummary result : results) {
             RunDirectory run = RunDirectory.create(store, "s", Instant.EPOCH);

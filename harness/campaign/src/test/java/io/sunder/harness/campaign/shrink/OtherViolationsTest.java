@@ -39,7 +39,7 @@ class OtherViolationsTest {
     private static final Scenario ORIGINAL =
             ScenarioFile.parse("s", "name: s\ntopics: [{name: orders, config: {min.insync.replicas: 2}}]");
     private static final Scenario WITHOUT_SETTING =
-            ORIGINAL.withTopics(List.of(ORIGINAL.topics().get(0).withConfig(Map.of())));
+            ORIGINAL.document().without("topics[0].config").compile();
     private static final ViolationGroup INVARIANT = Results.violation(AnomalyKind.PREMATURE_COMMIT, "orders-0");
     private static final ViolationGroup DUPLICATE = Results.violation(AnomalyKind.DUPLICATE, "orders-0");
     private static final ViolationGroup LOSS = Results.violation(AnomalyKind.LOST_WRITE, "orders-0");
@@ -67,7 +67,7 @@ class OtherViolationsTest {
             return Results.found("s", 1, shown).movedTo(run.path().toString());
         };
         RunSettings settings =
-                new RunSettings(candidate, "", folder.resolve("runs"), new LinkEngine.Auto(), Duration.ofMinutes(1));
+                new RunSettings(candidate, folder.resolve("runs"), new LinkEngine.Auto(), Duration.ofMinutes(1));
         others.watchCandidates(new ParallelRunner(new OngoingRuns(RunReporter::new), executor, () -> 0), ORIGINAL)
                 .sample(PlannedRun.of(settings))
                 .orElseThrow()

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
-import io.sunder.harness.campaign.shrink.PartSearch.Answer;
-import io.sunder.harness.campaign.shrink.PartSearch.Need;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.nemesis.ScheduleEntry;
-import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -17,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,30 +51,33 @@ class PartSearchTest {
 
     private int runsUntilStop = Integer.MAX_VALUE;
 
-    private record Shrunk(String text, List<Answer> answers, List<String> shortened) {
-        List<String> parts(Need need) {
+    private record Shrunk(String text, List<String> answers) {
+        /** Returns the parts with an answer, without the reasons why some were not tried. */
+        List<String> parts(String answer) {
             return answers.stream()
-                    .filter(answer -> answer.need() == need)
-                    .map(Answer::part)
+                    .filter(line -> line.startsWith(answer))
+                    .map(line -> line.substring(answer.length()).strip())
+                    .map(part -> answer.equals("not tried") ? part.substring(0, part.lastIndexOf(" (")) : part)
                     .toList();
         }
     }
 
     private Shrunk shrink(String text, Predicate<Scenario> loses) throws InterruptedException {
-        return shrink(text, WrittenScenario.parse(text), loses);
+        return shrink(text, ScenarioFile.parse("s.yaml", text), loses);
     }
 
     private Shrunk shrink(String text, Scenario concrete, Predicate<Scenario> loses) throws InterruptedException {
         FakeBroker broker = new FakeBroker(1, scenario -> loses.test(scenario) ? Map.of("lost-write", 1.0) : Map.of());
         broker.stopAfter(runsUntilStop);
-        PartSearch search = new PartSearch(new WrittenScenario(text, concrete));
         TimeBudget budget = new TimeBudget(TimeBudget.UNLIMITED);
-        Scenario smallest = search.run(Shrinker.forSimulation(
-                        broker, Symptom.of(AnomalyKind.LOST_WRITE), 3, 1, directory, budget, new ShrinkListener() {}))
+        Shrinker shrinker = Shrinker.forSimulation(
+                broker, Symptom.of(AnomalyKind.LOST_WRITE), 3, 1, directory, budget, new ShrinkListener() {});
+        Scenario smallest = shrinker.shrink(ScenarioFile.parse("s.yaml", text), concrete, List.of())
                 .smallest()
                 .orElseThrow();
-        assertThat(WrittenScenario.parse(search.text(smallest))).isEqualTo(smallest);
-        return new Shrunk(search.text(smallest), search.answers(smallest), search.shortened(smallest));
+        String saved = ShrinkDirectory.text(smallest, "");
+        assertThat(ScenarioFile.parse("scenario.yaml", saved)).isEqualTo(smallest);
+        return new Shrunk(saved, shrinker.answers(smallest));
     }
 
     @Test
@@ -89,7 +88,7 @@ class PartSearchTest {
                         scenario.faults().stream().anyMatch(fault -> fault.id().equals("down")));
 
         assertThat(shrunk.text()).contains("id: last");
-        assertThat(shrunk.parts(Need.NOT_TRIED)).anyMatch(part -> part.contains("last"));
+        assertThat(shrunk.parts("not tried")).anyMatch(part -> part.contains("last"));
     }
 
     private static boolean lasts(Scenario scenario, String id, int seconds) {
@@ -125,22 +124,22 @@ class PartSearchTest {
                     for: 10s
                   - {id: split, at: 5s, halves: {side: [1, 3]}, for: 10s}
                 """);
-        assertThat(shrunk.parts(Need.NEEDED))
+        assertThat(shrunk.parts("needed"))
                 .containsExactly(
                         "fault lags (blackhole)",
                         "fault split (halves)",
                         "topic payments config unclean.leader.election.enable: true");
-        assertThat(shrunk.parts(Need.NOT_NEEDED)).contains("fault noise (pause)", "racks: [a, b, c]", "brokers: 3");
-        assertThat(shrunk.parts(Need.NOT_TRIED))
+        assertThat(shrunk.parts("not needed")).contains("fault noise (pause)", "racks: [a, b, c]", "brokers: 3");
+        assertThat(shrunk.parts("not tried"))
                 .containsExactly("topic payments replicas: [[1, 2, 3]]", "workload rate: 50");
-        assertThat(shrunk.shortened).containsExactly("fault lags (blackhole) to 10s");
+        assertThat(shrunk.parts("shortened")).containsExactly("fault lags (blackhole) to 10s");
     }
 
     @Test
     void settingsOnWhichTheChecksRelyAreNotTried() throws InterruptedException {
         Shrunk shrunk = shrink(ZONES + "contract: {acks: all}\n", PartSearchTest::electsLaggingZone);
 
-        assertThat(shrunk.parts(Need.NOT_TRIED)).contains("topic payments config min.insync.replicas: 2");
+        assertThat(shrunk.parts("not tried")).contains("topic payments config min.insync.replicas: 2");
         assertThat(shrunk.text).contains("min.insync.replicas").doesNotContain("rack");
     }
 
@@ -150,8 +149,8 @@ class PartSearchTest {
 
         Shrunk shrunk = shrink(ZONES, PartSearchTest::electsLaggingZone);
 
-        assertThat(shrunk.parts(Need.NOT_NEEDED)).containsExactly("fault noise (pause)");
-        assertThat(shrunk.parts(Need.NEEDED)).containsExactly("fault lags (blackhole)");
+        assertThat(shrunk.parts("not needed")).containsExactly("fault noise (pause)");
+        assertThat(shrunk.parts("needed")).containsExactly("fault lags (blackhole)");
     }
 
     @Test
@@ -184,7 +183,7 @@ class PartSearchTest {
                     restart-after: 2s
                   - {after: f2, stop: 3}
                 """;
-        Scenario concrete = WrittenScenario.parse(text.replace("after: f1", "at: 3.012s"));
+        Scenario concrete = ScenarioFile.parse("s.yaml", text.replace("after: f1", "at: 3.012s"));
 
         Shrunk shrunk = shrink(
                 text,
@@ -235,40 +234,17 @@ class PartSearchTest {
                   - heal: [cut]
                   - wait: 5s
                 """);
-        assertThat(shrunk.parts(Need.NOT_NEEDED)).contains("step 2 (pause: other)", "step 3 (heal: other)");
+        assertThat(shrunk.parts("not needed")).contains("step 2 (pause: other)", "step 3 (heal: other)");
     }
 
     @Test
-    void theOptionsOfTheRunAreWrittenIntoTheFile() {
-        Overrides options =
-                Overrides.NONE.set("--seed", 7, "seed").properties("--property", Map.of("num.io.threads", "2"));
-        Scenario requested = ScenarioFile.parse("s", ZONES, options);
+    void aFileWithAliasesIsShrunkLikeAnyOther() throws InterruptedException {
+        Shrunk shrunk = shrink(
+                "name: s\ntopics: [{name: a, config: &c {segment.ms: 100, flush.ms: 5}}, {name: b, config: *c}]\n",
+                scenario -> scenario.topics().size() == 2
+                        && scenario.topics().getLast().config().containsKey("flush.ms"));
 
-        WrittenScenario written = WrittenScenario.of(
-                        "# as run by: sunder run /home/me/zones.yaml\n" + ZONES, requested, requested)
-                .orElseThrow();
-
-        assertThat(written.without(Set.of(), Map.of(), 7))
-                .isEqualTo(ZONES.replace("expect: valid\n", "properties: {num.io.threads: '2'}\nseed: 7\n"));
-    }
-
-    @Test
-    void aFileWithoutANameKeepsTheNameThatItHadFromItsPath() {
-        String text = "faults: [{kill: 1, for: 1s}] # a bounce\n";
-        Scenario requested = ScenarioFile.parse("tests/bounce.yaml", text);
-
-        assertThat(WrittenScenario.of(text, requested, requested).orElseThrow().without(Set.of(), Map.of(), 1))
-                .contains(text, "name: bounce\n");
-    }
-
-    @Test
-    void aGeneratedFileAndOneWithAliasesAreNotEdited() {
-        Scenario zones = WrittenScenario.parse(ZONES);
-        String aliases = "name: s\ntopics: [{name: a, config: &c {segment.ms: 100}}, {name: b, config: *c}]\n";
-        Scenario shared = WrittenScenario.parse(aliases);
-
-        assertThat(WrittenScenario.of("# a hunt\n" + ScenarioWriter.text(zones), zones, zones))
-                .isEmpty();
-        assertThat(WrittenScenario.of(aliases, shared, shared)).isEmpty();
+        assertThat(shrunk.text).isEqualTo("name: s\ntopics:\n  - {name: a}\n  - {name: b, config: {flush.ms: 5}}\n");
+        assertThat(shrunk.parts("needed")).contains("topic b config flush.ms: 5");
     }
 }

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Shrinks with a fake simulation, whose result is a function of the scenario and its seed. */
 class SeedStrategyTest {
     private static final int SEEDS = 3;
-    private static final Scenario ORIGINAL = ScenarioFile.parse("four", """
+    private static final Scenario ORIGINAL =
+            ScenarioFile.parse("four", """
             name: four
             seed: 10
             time-limit: 60s
@@ -34,7 +35,7 @@ class SeedStrategyTest {
               - {id: cause, at: 2s, pause: 2, for: 500ms}
               - {id: effect, at: 3s, pause: 3, for: 500ms}
               - {id: late, at: 50s, pause: 1, for: 500ms}
-            """);
+            """).inFull().compile();
 
     @TempDir
     private Path directory;
@@ -90,7 +91,9 @@ class SeedStrategyTest {
         assertThat(ids(shrunk.smallest().orElseThrow())).containsExactly("cause");
         assertThat(executed)
                 .filteredOn(candidate -> candidate.seed() != 10)
-                .containsExactly(ORIGINAL.withSeed(11), ORIGINAL.withSeed(12));
+                .containsExactly(
+                        ORIGINAL.document().with("seed", 11).compile(),
+                        ORIGINAL.document().with("seed", 12).compile());
     }
 
     @Test

@@ -49,7 +49,7 @@ class ShrinkDirectoryTest {
     void writesAScenarioThatCanBeRun() throws IOException {
         Scenario scenario = ScenarioFile.parse("s", "name: s\nfaults: [{at: 1s, kill: 1}]");
         directory().open(task("run a"), false);
-        directory().writeScenario(ShrinkDirectory.text(scenario, "lost-write\nno settings"));
+        directory().writeScenario(ShrinkDirectory.text(scenario.inFull().compile(), "lost-write\nno settings"));
 
         String text = Files.readString(directory().scenario());
 

@@ -52,7 +52,7 @@ class ShrinkSetupTest {
     }
 
     private ShrinkResult shrink(String yaml, Function<Scenario, RunSummary> cluster) throws InterruptedException {
-        Scenario original = ScenarioFile.parse("setup", yaml);
+        Scenario original = ScenarioFile.parse("setup", yaml).inFull().compile();
         Rerun rerun = candidate -> Optional.of(candidate.faults().isEmpty() ? VALID : cluster.apply(candidate));
         TimeBudget budget = new TimeBudget(TimeBudget.UNLIMITED);
         return new Shrinker(rerun, Symptom.of(AnomalyKind.LOST_WRITE), 3, directory, budget, new ShrinkListener() {})

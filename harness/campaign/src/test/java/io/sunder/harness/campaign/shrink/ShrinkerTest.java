@@ -73,7 +73,8 @@ class ShrinkerTest {
 
     private ShrinkResult shrink(Scenario scenario, FakeBroker broker, int times, Duration budget)
             throws InterruptedException {
-        return shrinker(directory, broker, times, budget).shrink(scenario, scenario, List.of());
+        return shrinker(directory, broker, times, budget)
+                .shrink(scenario.inFull().compile(), scenario, List.of());
     }
 
     static Shrinker shrinker(Path directory, FakeBroker broker, int times, Duration budget) {
@@ -263,7 +264,7 @@ class ShrinkerTest {
     }
 
     private ShrinkResult shrinkIn(Path other, FakeBroker broker) throws InterruptedException {
-        return shrinker(other, broker, 5, PLENTY).shrink(twenty(), twenty(), List.of());
+        return shrinker(other, broker, 5, PLENTY).shrink(twenty().inFull().compile(), twenty(), List.of());
     }
 
     @Test
@@ -284,10 +285,11 @@ class ShrinkerTest {
                 """);
         FaultTimes times = new FaultTimes(concrete);
 
-        Scenario without = times.only(planned, planned.faults().subList(1, 2));
+        ScenarioParts parts = new ScenarioParts(planned.inFull().compile(), times);
+        Scenario without = parts.without(parts.faults().subList(0, 1)).compile();
 
         assertEquals(Duration.ofMillis(4_500), times.start(without.faults().get(0)));
         assertFalse(without.faults().get(0).awaitedFault().isPresent());
-        assertEquals(planned, times.only(planned, planned.faults()));
+        assertEquals(planned, parts.without(List.of()).compile());
     }
 }

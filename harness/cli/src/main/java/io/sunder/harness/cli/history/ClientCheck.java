@@ -100,8 +100,7 @@ public final class ClientCheck {
         if (started.isEmpty()) {
             console.progress("starting a Kafka broker");
             started = Optional.of(new ReusableCluster(
-                    ScheduleFile.replaySettings(
-                            Map.of(), ScenarioFile.parse("client check", ONE_BROKER), ONE_BROKER, logs),
+                    ScheduleFile.replaySettings(Map.of(), ScenarioFile.parse("client check", ONE_BROKER), logs),
                     runs,
                     RunDirectory.create(logs, "cluster", Instant.now())));
         }

@@ -112,20 +112,20 @@ public final class RunOptions {
             all = all.nemesis(
                     "--nemesis", nemesis.stream().map(NemesisKind::label).toList());
         }
-        return all.setIfGiven("--brokers", brokers, "brokers")
-                .setIfGiven("--controllers", controllers, "controllers")
-                .setIfGiven("--time-limit", timeLimit, "time-limit")
-                .setIfGiven("--client", client, "workload", "client")
-                .setIfGiven("--rate", rate, "workload", "rate")
-                .setIfGiven("--producers", producers, "workload", "producers")
-                .setIfGiven("--nemesis-interval", nemesisInterval, "nemesis", "interval")
+        return all.setIfGiven("--brokers", "brokers", brokers)
+                .setIfGiven("--controllers", "controllers", controllers)
+                .setIfGiven("--time-limit", "time-limit", timeLimit)
+                .setIfGiven("--client", "workload.client", client)
+                .setIfGiven("--rate", "workload.rate", rate)
+                .setIfGiven("--producers", "workload.producers", producers)
+                .setIfGiven("--nemesis-interval", "nemesis.interval", nemesisInterval)
                 .require("--require", required.written())
                 .assume("--contract", required.assumed())
                 .setIfGiven(
                         "--" + Requirements.WAIVER,
-                        Optional.of(true).filter(given -> required.allowsMissingEvidence()),
-                        Requirements.WAIVER)
-                .setIfGiven("--seed", seed, "seed");
+                        Requirements.WAIVER,
+                        Optional.of(true).filter(given -> required.allowsMissingEvidence()))
+                .setIfGiven("--seed", "seed", seed);
     }
 
     /**
@@ -187,14 +187,14 @@ public final class RunOptions {
     }
 
     /** Returns the settings of a run, or throws a usage error if its cluster or images are invalid. */
-    public RunSettings settings(Scenario scenario, String text) {
-        return settings(scenario, text, runtime.choice());
+    public RunSettings settings(Scenario scenario) {
+        return settings(scenario, runtime.choice());
     }
 
-    /** Like {@link #settings(Scenario, String)}, with another choice of the runtime than that of the options. */
-    public RunSettings settings(Scenario scenario, String text, RuntimeChoice choice) {
+    /** Like {@link #settings(Scenario)}, with another choice of the runtime than that of the options. */
+    public RunSettings settings(Scenario scenario, RuntimeChoice choice) {
         return UsageException.wrapInvalid(() -> {
-            RunSettings settings = choice.settings(scenario, text, store.directory, RunSettings.DEFAULT_READY_TIMEOUT);
+            RunSettings settings = choice.settings(scenario, store.directory, RunSettings.DEFAULT_READY_TIMEOUT);
             settings.runtime().requireFits(settings.engine());
             settings.cluster();
             return settings;

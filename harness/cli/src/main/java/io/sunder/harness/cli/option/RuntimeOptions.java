@@ -64,7 +64,7 @@ public final class RuntimeOptions {
         return choice().orDefault();
     }
 
-    public RunSettings settings(Scenario scenario, String text, Path store) {
-        return choice().settings(scenario, text, store, RunSettings.DEFAULT_READY_TIMEOUT);
+    public RunSettings settings(Scenario scenario, Path store) {
+        return choice().settings(scenario, store, RunSettings.DEFAULT_READY_TIMEOUT);
     }
 }

@@ -148,8 +148,7 @@ public final class ControlCommands {
                 topics.add(new TopicSpec(named.group(1), Integer.parseInt(named.group(2)) + 1, 1, List.of(), Map.of()));
             }
         }
-        return ScheduleReader.readOne(
-                nextId(), text, scenario.withTopics(topics).names());
+        return ScheduleReader.readOne(nextId(), text, scenario.inRun(topics).names());
     }
 
     private String nextId() {

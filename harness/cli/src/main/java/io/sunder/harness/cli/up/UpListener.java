@@ -97,9 +97,11 @@ public final class UpListener implements RunListener, AutoCloseable {
                                 topic.config())
                         .withUnique(!userScenario.startsNodes()));
         return userScenario
+                .document()
                 .withTopics(
                         Stream.concat(userScenario.topics().stream(), copies).toList())
-                .withLimits(userScenario.limits().withMinAcknowledged(1));
+                .with("min-acknowledged", 1)
+                .compile();
     }
 
     private static String copyName(String topic) {

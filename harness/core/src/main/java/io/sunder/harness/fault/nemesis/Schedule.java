@@ -71,6 +71,18 @@ public record Schedule(List<NamedSelector> nodes, List<ScheduleEntry> entries) {
         return new Schedule(nodes, kept);
     }
 
+    /** Returns a copy in which no trigger waits beyond a time limit. */
+    public Schedule until(Duration limit) {
+        return withFaults(faults().stream()
+                .map(fault -> fault.withAnchor(fault.anchor().until(limit)))
+                .toList());
+    }
+
+    /** Returns the entries as the {@code faults} of a scenario with this time limit. */
+    public List<Map<String, Object>> yaml(Duration timeLimit) {
+        return entries.stream().map(entry -> entry.yaml(timeLimit)).toList();
+    }
+
     /** Returns when the last entry is over if no condition has to be waited for. */
     public Duration plannedTime() {
         Duration end = Duration.ZERO;

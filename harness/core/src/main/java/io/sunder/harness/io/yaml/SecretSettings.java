@@ -141,7 +141,8 @@ public final class SecretSettings {
                         }));
     }
 
-    private static String maskedValue(String name, String value) {
+    /** Masks the value of one setting. */
+    public static String maskedValue(String name, String value) {
         if (!SecretNames.isSecret(name)) {
             return maskedText(value);
         }

@@ -1,9 +1,11 @@
 package io.sunder.harness.io.yaml;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -14,66 +16,47 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
-/** Makes changed copies of a YAML tree. No node is modified, since an alias may share it with another key. */
+/**
+ * Makes changed copies of a YAML tree. No node is modified, since an alias may share it with another key. A changed
+ * collection keeps its start mark, and so its position.
+ */
 final class YamlNodes {
+
     private YamlNodes() {}
 
-    /** See {@link YamlValue#with}. */
-    static Node with(Node node, List<String> keys, Object value, String origin) {
-        Optional<Mark> noPosition = Optional.of(new Mark(origin, 0, -1, -1, new int[0], 0));
-        if (keys.isEmpty()) {
-            return node(value, noPosition);
+    /** Returns a collection with the value of a key, or of an index in a list. An empty value removes it. */
+    static Node with(Node collection, String key, Optional<Node> value, String origin) {
+        Optional<Mark> mark = collection.getStartMark();
+        if (collection instanceof SequenceNode list) {
+            List<Node> items = new ArrayList<>(list.getValue());
+            int index = Integer.parseInt(key);
+            value.ifPresentOrElse(item -> items.set(index, item), () -> items.remove(index));
+            return new SequenceNode(Tag.SEQ, true, items, FlowStyle.AUTO, mark, mark);
         }
-        if (!(node instanceof MappingNode mapping)) {
-            return node;
+        List<NodeTuple> entries = new ArrayList<>(((MappingNode) collection).getValue());
+        Predicate<NodeTuple> hasKey = entry ->
+                entry.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key);
+        if (value.isEmpty()) {
+            entries.removeIf(hasKey);
+        } else if (entries.stream().noneMatch(hasKey)) {
+            entries.add(new NodeTuple(of(key, origin), value.get()));
+        } else {
+            entries.replaceAll(entry -> hasKey.test(entry) ? new NodeTuple(entry.getKeyNode(), value.get()) : entry);
         }
-        List<NodeTuple> entries = new ArrayList<>(mapping.getValue());
-        if (entries.stream().noneMatch(entry -> hasKey(entry, keys.get(0)))) {
-            entries.add(new NodeTuple(node(keys.get(0), noPosition), node(Map.of(), noPosition)));
-        }
-        entries.replaceAll(entry -> hasKey(entry, keys.get(0))
-                ? new NodeTuple(entry.getKeyNode(), with(entry.getValueNode(), rest(keys), value, origin))
-                : entry);
-        return mapping(entries, mapping.getStartMark());
+        return new MappingNode(Tag.MAP, true, entries, FlowStyle.AUTO, mark, mark);
     }
 
-    /** See {@link YamlValue#without}. */
-    static Node without(Node node, List<String> keys) {
-        if (!(node instanceof MappingNode mapping)) {
-            return node;
-        }
-        List<NodeTuple> entries = new ArrayList<>();
-        for (NodeTuple entry : mapping.getValue()) {
-            if (!hasKey(entry, keys.get(0))) {
-                entries.add(entry);
-            } else if (keys.size() > 1) {
-                entries.add(new NodeTuple(entry.getKeyNode(), without(entry.getValueNode(), rest(keys))));
-            }
-        }
-        return mapping(entries, mapping.getStartMark());
-    }
-
-    private static boolean hasKey(NodeTuple entry, String key) {
-        return entry.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key);
-    }
-
-    private static List<String> rest(List<String> keys) {
-        return keys.subList(1, keys.size());
-    }
-
-    private static Node node(Object value, Optional<Mark> mark) {
+    /** Converts a value whose errors name an origin in place of a position. */
+    static Node of(Object value, String origin) {
+        Optional<Mark> mark = Optional.of(new Mark(origin, 0, -1, -1, new int[0], 0));
         if (value instanceof Map<?, ?> map) {
             List<NodeTuple> entries = new ArrayList<>();
-            map.forEach((key, inner) -> entries.add(new NodeTuple(node(key, mark), node(inner, mark))));
-            return mapping(entries, mark);
-        } else if (value instanceof List<?> list) {
-            List<Node> items = list.stream().map(item -> node(item, mark)).toList();
+            map.forEach((key, inner) -> entries.add(new NodeTuple(of(key, origin), of(inner, origin))));
+            return new MappingNode(Tag.MAP, true, entries, FlowStyle.AUTO, mark, mark);
+        } else if (value instanceof Collection<?> list) {
+            List<Node> items = list.stream().map(item -> of(item, origin)).toList();
             return new SequenceNode(Tag.SEQ, true, items, FlowStyle.AUTO, mark, mark);
         }
         return new ScalarNode(Tag.STR, true, YamlMapping.plain(value).toString(), ScalarStyle.PLAIN, mark, mark);
-    }
-
-    private static Node mapping(List<NodeTuple> entries, Optional<Mark> mark) {
-        return new MappingNode(Tag.MAP, true, entries, FlowStyle.AUTO, mark, mark);
     }
 }

@@ -48,6 +48,11 @@ public final class YamlValue {
         return parse(source, "scenario", text);
     }
 
+    /** Returns a scenario document with a value, as {@link #with} accepts it. */
+    public static YamlValue of(String source, Object value) {
+        return new YamlValue(source, "scenario", YamlNodes.of(value, source));
+    }
+
     /** Parses a document of another kind, such as {@code target}. */
     public static YamlValue parse(String source, String kind, String text) {
         return parse(source, kind, text, true);
@@ -140,16 +145,6 @@ public final class YamlValue {
                 .normalize();
     }
 
-    /** Returns the number of code points in a parsed file before this value. */
-    public int startCodePoint() {
-        return node.getStartMark().orElseThrow().getIndex();
-    }
-
-    /** Returns the number of code points up to the end of this value. A block ends where the next one begins. */
-    public int endCodePoint() {
-        return node.getEndMark().orElseThrow().getIndex();
-    }
-
     /** Returns the file and the line, such as {@code kafka.yaml:12}. */
     public String location() {
         return source
@@ -166,30 +161,81 @@ public final class YamlValue {
         return new ScenarioException(start.map(Mark::getName).orElse(source), line, column, path, problem);
     }
 
-    /** Returns the value that a sequence of keys leads to, or empty if there is none. */
+    /** Returns whether this value has a position in a file. */
+    public boolean isWritten() {
+        return node.getStartMark().filter(mark -> mark.getLine() >= 0).isPresent();
+    }
+
+    Node node() {
+        return node;
+    }
+
+    /** Returns the value that a sequence of keys leads to, if there is one. The key of a list's item is its index. */
     public Optional<YamlValue> at(List<String> keys) {
-        if (keys.isEmpty()) {
-            return Optional.of(this);
+        return keys.isEmpty() ? Optional.of(this) : child(keys.getFirst()).flatMap(value -> value.at(rest(keys)));
+    }
+
+    private Optional<YamlValue> child(String key) {
+        if (isList() && key.matches("\\d{1,9}")) {
+            return list().stream().skip(Integer.parseInt(key)).findFirst();
         }
-        return isMap()
-                ? Optional.ofNullable(map().get(keys.get(0))).flatMap(value -> value.at(keys.subList(1, keys.size())))
-                : Optional.empty();
+        return isMap() ? Optional.ofNullable(map().get(key)) : Optional.empty();
+    }
+
+    private static List<String> rest(List<String> keys) {
+        return keys.subList(1, keys.size());
     }
 
     /**
-     * Returns a copy in which a sequence of keys leads to a value. Adds the mappings that are missing on the way. If
-     * another kind of value is in the way, it stays, so that its error is reported.
+     * Returns a copy in which a sequence of keys leads to a value, or this if it already does. Adds the mappings that
+     * are missing on the way, and throws a {@link ScenarioException} if another kind of value is in the way.
      *
      * @param value a scalar, or a list or map of such values
      * @param origin what errors in the value name instead of a position, such as {@code --brokers}
      */
     public YamlValue with(List<String> keys, Object value, String origin) {
-        return new YamlValue(source, path, YamlNodes.with(node, keys, value, origin));
+        if (keys.isEmpty()) {
+            YamlValue replacement = withNode(YamlNodes.of(value, origin));
+            return (replacement.isScalar() && is(replacement.text())) ? this : replacement;
+        }
+        String key = keys.getFirst();
+        if (!isMap() && child(key).isEmpty()) {
+            throw error("a mapping (key: value) was expected, or a list with the item '" + key + "'");
+        }
+        YamlValue old = child(key).orElseGet(() -> withNode(YamlNodes.of(Map.of(), origin)));
+        YamlValue changed = old.with(rest(keys), value, origin);
+        return changed.equals(old) ? this : withNode(YamlNodes.with(node, key, Optional.of(changed.node), origin));
     }
 
-    /** Returns a copy that lacks the last of a sequence of keys. */
+    /** Returns a copy that lacks the last of a sequence of keys, and any collection inside that is then empty. */
     public YamlValue without(List<String> keys) {
-        return new YamlValue(source, path, YamlNodes.without(node, keys));
+        if (at(keys).isEmpty()) {
+            return this;
+        }
+        Optional<Node> remaining = child(keys.getFirst())
+                .filter(_ -> keys.size() > 1)
+                .map(old -> old.without(rest(keys)))
+                .filter(inner -> !inner.children().isEmpty())
+                .map(YamlValue::node);
+        return withNode(YamlNodes.with(node, keys.getFirst(), remaining, source));
+    }
+
+    private YamlValue withNode(Node other) {
+        return new YamlValue(source, path, other);
+    }
+
+    /** Returns the values of a mapping or the items of a list; none for a plain value. */
+    public List<YamlValue> children() {
+        return isMap() ? List.copyOf(map().values()) : isList() ? list() : List.of();
+    }
+
+    /** Returns this value and all values inside it, in the order of the file. */
+    public Stream<YamlValue> andDescendants() {
+        return Stream.concat(Stream.of(this), children().stream().flatMap(YamlValue::andDescendants));
+    }
+
+    public boolean isScalar() {
+        return node instanceof ScalarNode;
     }
 
     public boolean isMap() {

@@ -289,11 +289,6 @@ public final class RunDirectory {
         return path.resolve("scenario.yaml");
     }
 
-    /** Returns the path of the scenario as its author wrote it, which exists only if that is not how it was run. */
-    public Path written() {
-        return path.resolve("written.yaml");
-    }
-
     /** Returns the path of the faults as they were injected, with resolved targets. */
     public Path schedule() {
         return path.resolve("schedule.yaml");

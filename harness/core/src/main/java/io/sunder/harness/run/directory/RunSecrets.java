@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.evidence.NodeData;
 import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioSecrets;
 import io.sunder.harness.scenario.ScenarioWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,7 +63,7 @@ public final class RunSecrets implements AutoCloseable {
     /** Erases the secrets now. A file that cannot be changed is only logged. */
     public static void erase(RunDirectory directory, Scenario scenario) {
         Set<String> secrets = new HashSet<>();
-        Map<String, String> masked = ScenarioWriter.settings(scenario.withoutSecrets());
+        Map<String, String> masked = ScenarioWriter.settings(ScenarioSecrets.masked(scenario));
         ScenarioWriter.settings(scenario)
                 .forEach((name, value) ->
                         secrets.addAll(SecretSettings.hidden(value, masked.getOrDefault(name, value))));

@@ -89,7 +89,7 @@ public final class AgedTransactionalIds {
                             "its 'epochs-left' needs two brokers of Apache Kafka, started by Sunder, with the default "
                                     + ID_EXPIRATION,
                             "without its epochs-left",
-                            one -> one.withWorkload(one.workload().with(TxnWorkload.EPOCHS_LEFT, 0))));
+                            one -> one.without("workload." + TxnWorkload.EPOCHS_LEFT.key())));
         }
 
         @Override

@@ -146,7 +146,7 @@ public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTop
                                 .toList());
             }
         }
-        return scenario.withTopics(topics);
+        return scenario.inRun(topics);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.sunder.harness.run.plan;
 
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,15 +15,15 @@ import java.util.function.UnaryOperator;
  * @param remedy what {@code --adapt} does about it, if anything
  */
 public record Mismatch(String problem, Optional<Remedy> remedy) {
-    /** A change of the scenario, with a note for the user. */
-    public record Remedy(String note, UnaryOperator<Scenario> change) {}
+    /** An edit of the scenario {@linkplain Scenario#inFull in full}, with a note for the user. */
+    public record Remedy(String note, UnaryOperator<ScenarioDocument> change) {}
 
     /** Creates a mismatch that only the user can resolve. */
     public Mismatch(String problem) {
         this(problem, Optional.empty());
     }
 
-    public Mismatch(String problem, String note, UnaryOperator<Scenario> change) {
+    public Mismatch(String problem, String note, UnaryOperator<ScenarioDocument> change) {
         this(problem, Optional.of(new Remedy(note, change)));
     }
 

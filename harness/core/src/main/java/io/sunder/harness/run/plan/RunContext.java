@@ -37,7 +37,7 @@ public record RunContext(
     public Scenario workloadScenario() {
         return externalClients
                 .map(clients -> scenario()
-                        .withTopics(scenario().topics().stream()
+                        .inRun(scenario().topics().stream()
                                 .filter(topic -> !clients.topics().contains(topic.name()))
                                 .toList()))
                 .orElse(scenario());

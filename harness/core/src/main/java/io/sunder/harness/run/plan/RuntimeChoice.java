@@ -64,10 +64,9 @@ public record RuntimeChoice(
      *
      * @throws IllegalArgumentException if an image is invalid
      */
-    public RunSettings settings(Scenario scenario, String text, Path store, Duration defaultReadyTimeout) {
+    public RunSettings settings(Scenario scenario, Path store, Duration defaultReadyTimeout) {
         return new RunSettings(
                 scenario,
-                text,
                 store,
                 engine.orElseGet(LinkEngine.Auto::new),
                 readyTimeout.orElse(defaultReadyTimeout),

@@ -12,14 +12,17 @@ import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioSecrets;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -41,10 +44,9 @@ public final class ScheduleFile {
      */
     public ScheduleFile(RunSettings settings, Function<String, List<Integer>> replicas) {
         this.planned = settings.scenario()
-                .withTopics(settings.scenario().topics().stream()
+                .inRun(settings.scenario().topics().stream()
                         .map(topic -> placed(topic, replicas))
-                        .toList())
-                .withTarget(settings.cluster().target().toString());
+                        .toList());
         this.runEntries = runEntries(settings);
     }
 
@@ -59,11 +61,10 @@ public final class ScheduleFile {
 
     /** Returns the YAML text. {@code length} is the time limit that a replay needs. */
     public String text(List<InjectedFault> injected, Duration length) {
-        Scenario scenario = planned.withLimits(planned.limits().withTime(length));
         boolean hasSteps = planned.schedule().hasSteps();
         List<FaultSpec> withManual = new ArrayList<>(planned.faults());
         Map<String, FaultSpec> specsById =
-                scenario.faults().stream().collect(Collectors.toMap(FaultSpec::id, fault -> fault));
+                planned.faults().stream().collect(Collectors.toMap(FaultSpec::id, fault -> fault));
         List<Map<String, Object>> faults = new ArrayList<>();
         List<Map<String, Object>> notInjected = new ArrayList<>();
         for (InjectedFault fault : injected) {
@@ -77,20 +78,37 @@ public final class ScheduleFile {
                 notInjected.add(notInjectedEntry(fault));
             }
         }
-        var more = YamlMapping.of("not-injected", YamlMapping.unless(List.of(), notInjected), "run", runEntries);
+        Map<String, Object> file = ScenarioWriter.entries(ScenarioSecrets.masked(planned));
+        file.remove("nemesis");
+        file.putAll(YamlMapping.of(
+                "target", planned.target().toString(),
+                "time-limit", length,
+                "faults", faults,
+                "not-injected", YamlMapping.unless(List.of(), notInjected),
+                "run", runEntries));
         if (hasSteps) {
             // The recorded faults do not include the final waits, so the time limit must end their workload.
-            scenario = scenario.withLimits(scenario.limits().endingAtTimeLimit());
-            Scenario steps =
-                    planned.endsWithSteps() || length.compareTo(planned.limits().time()) < 0
-                            ? planned
-                            : planned.withTimeLimit(length);
-            more.put(
-                    RecordedSchedule.STEPS,
-                    ScenarioWriter.steps(steps.withoutNemesis().withFaults(withManual)));
+            file.remove("after-last-heal");
+            file.put(RecordedSchedule.STEPS, steps(withManual, length));
         }
         // A replay draws names of its own.
-        return planned.workload().names().removeFrom(ScenarioWriter.text(scenario.withoutNemesis(), faults, more));
+        return planned.workload().names().removeFrom(ScenarioWriter.yaml(file));
+    }
+
+    /** Returns the planned steps with these faults, and the keys that end their workload. */
+    private Map<String, Object> steps(List<FaultSpec> faults, Duration length) {
+        Duration time = planned.limits().time();
+        Optional<Duration> limit =
+                planned.endsWithSteps() ? Optional.empty() : Optional.of(Collections.max(List.of(time, length)));
+        return YamlMapping.of(
+                "time-limit", limit,
+                "after-last-heal", planned.limits().afterLastHeal(),
+                "faults",
+                        planned.schedule()
+                                .withFaults(faults.stream()
+                                        .map(FaultSpec::withoutSecrets)
+                                        .toList())
+                                .yaml(limit.orElse(time)));
     }
 
     /** Returns a specification for a manually injected fault, scheduled at its actual injection time. */
@@ -161,10 +179,9 @@ public final class ScheduleFile {
      * @param recorded the entries of {@code run} in {@code schedule.yaml}; missing ones have their usual defaults
      * @throws RunException if an entry is invalid
      */
-    public static RunSettings replaySettings(Map<String, String> recorded, Scenario scenario, String text, Path store) {
+    public static RunSettings replaySettings(Map<String, String> recorded, Scenario scenario, Path store) {
         return new RunSettings(
                 scenario,
-                text,
                 store,
                 engine(recorded),
                 DurationText.parse(recorded.getOrDefault("ready-timeout", ""))

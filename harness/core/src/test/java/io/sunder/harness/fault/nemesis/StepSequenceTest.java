@@ -265,7 +265,9 @@ class StepSequenceTest {
     void aRemovedFaultTakesItsWaitsAndHealsWithIt() {
         Scenario scenario = scenario("{id: a, kill: 1}, {wait: {witnessed: a}}, {id: b, pause: 2}, {heal: all}");
 
-        assertThat(scenario.withFaults(scenario.faults().subList(1, 2)))
+        assertThat(scenario.document()
+                        .withFaults(scenario.faults().subList(1, 2))
+                        .compile())
                 .isEqualTo(scenario("{id: b, pause: 2}, {heal: b}"));
     }
 

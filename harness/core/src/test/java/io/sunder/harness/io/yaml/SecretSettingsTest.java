@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioSecrets;
 import io.sunder.harness.scenario.ScenarioWriter;
 import java.util.List;
 import java.util.Map;
@@ -154,7 +155,8 @@ class SecretSettingsTest {
                 """);
         String text = ScenarioWriter.text(scenario);
         assertFalse(text.contains("hunter2"), text);
-        String message = assertThrows(ScenarioException.class, ScenarioFile.parse("again", text)::requireSecrets)
+        String message = assertThrows(
+                        ScenarioException.class, () -> ScenarioSecrets.require(ScenarioFile.parse("again", text)))
                 .getMessage();
         for (String place : List.of("plugin.url", "in its topic t", "'client'", "its fault f1")) {
             assertTrue(message.contains(place), message);

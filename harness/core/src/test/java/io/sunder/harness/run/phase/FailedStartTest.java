@@ -38,7 +38,7 @@ class FailedStartTest {
     private Path store;
 
     private RunSettings settings(Duration readyTimeout) {
-        return new RunSettings(ScenarioFile.parse("s", TEXT), TEXT, store, new LinkEngine.Auto(), readyTimeout);
+        return new RunSettings(ScenarioFile.parse("s", TEXT), store, new LinkEngine.Auto(), readyTimeout);
     }
 
     @Test

@@ -48,7 +48,8 @@ class ScheduleEndTest {
 
     @Test
     void survivesAnotherTimeLimitAndWriting() {
-        String text = ScenarioWriter.text(SCENARIO.withTimeLimit(ofSeconds(20)));
+        String text = ScenarioWriter.text(
+                SCENARIO.document().with("time-limit", "20s").compile());
 
         assertThat(ScenarioFile.parse("s", text).limits().afterLastHeal()).contains(ofSeconds(3));
     }

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 class RunProvenanceTest {
     static RunSettings settings(String yaml) {
         String text = "name: s\n" + yaml;
-        return ScheduleFile.replaySettings(Map.of(), ScenarioFile.parse("s.yaml", text), text, Path.of("store"));
+        return ScheduleFile.replaySettings(Map.of(), ScenarioFile.parse("s.yaml", text), Path.of("store"));
     }
 
     static Provenance provenance(String yaml) {

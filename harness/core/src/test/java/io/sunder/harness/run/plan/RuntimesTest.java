@@ -12,7 +12,8 @@ class RuntimesTest {
 
     @Test
     void anExistingClusterNeedsNoContainers() {
-        Scenario existing = SCENARIO.withTarget("bootstrap:127.0.0.1:9092");
+        Scenario existing =
+                SCENARIO.document().withTarget("bootstrap:127.0.0.1:9092").compile();
 
         assertFalse(existing.startsNodes());
         assertFalse(Runtimes.byDefault(existing).mayUseImages());
@@ -22,6 +23,8 @@ class RuntimesTest {
     void aRunOnProcessesIsRepeatedOnTheDefaultEvenIfItsTargetIsGone() {
         assertEquals(
                 Runtimes.byDefault(),
-                Runtimes.forRepeating(Runtimes.named("process"), SCENARIO.withTarget("deleted.yaml")));
+                Runtimes.forRepeating(
+                        Runtimes.named("process"),
+                        SCENARIO.document().withTarget("deleted.yaml").compile()));
     }
 }

@@ -54,7 +54,7 @@ class ScheduleFileTest {
             injected("f4", pause(1), 20_100, 20_200, Optional.empty()));
 
     private static RunSettings settings(LinkEngine engine) {
-        return new RunSettings(SCENARIO, "name: s", Path.of("store"), engine, Duration.ofSeconds(33));
+        return new RunSettings(SCENARIO, Path.of("store"), engine, Duration.ofSeconds(33));
     }
 
     private static RecordedSchedule written(LinkEngine engine) {
@@ -120,7 +120,7 @@ class ScheduleFileTest {
         assertEquals(
                 List.of(List.of(2, 3, 1)), schedule.concrete().topics().get(0).replicas());
         assertEquals("KIP-101", schedule.concrete().cluster().properties().get("sunder.defect"));
-        RunSettings again = ScheduleFile.replaySettings(schedule.run(), schedule.concrete(), "text", Path.of("store"));
+        RunSettings again = ScheduleFile.replaySettings(schedule.run(), schedule.concrete(), Path.of("store"));
         assertEquals(new LinkEngine.Program(Path.of("/opt/toxiproxy-server")), again.engine());
         assertEquals(Duration.ofSeconds(33), again.readyTimeout());
         assertEquals(Runtimes.byDefault(), again.runtime());
@@ -137,7 +137,7 @@ class ScheduleFileTest {
 
             assertEquals(
                     engine,
-                    ScheduleFile.replaySettings(schedule.run(), schedule.concrete(), "text", Path.of("store"))
+                    ScheduleFile.replaySettings(schedule.run(), schedule.concrete(), Path.of("store"))
                             .engine());
         }
     }

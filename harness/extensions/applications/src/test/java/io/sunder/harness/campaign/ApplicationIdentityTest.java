@@ -41,7 +41,6 @@ class ApplicationIdentityTest {
         Path file = Files.writeString(home.resolve("copy.yaml"), text);
         return JobIdentity.of(RuntimeChoice.NONE
                 .on(Runtimes.named("process"))
-                .settings(
-                        ScenarioFile.parse(file.toString(), text), text, directory, RunSettings.DEFAULT_READY_TIMEOUT));
+                .settings(ScenarioFile.parse(file.toString(), text), directory, RunSettings.DEFAULT_READY_TIMEOUT));
     }
 }

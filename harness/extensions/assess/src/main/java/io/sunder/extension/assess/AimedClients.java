@@ -36,7 +36,10 @@ final class AimedClients {
                     List.of(),
                     subject.config()));
         }
-        return scenario.withTopics(topics).withWorkload(workload(trial, scenario.workload()));
+        return scenario.inFull()
+                .withTopics(topics)
+                .withWorkload(workload(trial, scenario.workload()))
+                .compile();
     }
 
     private static WorkloadSettings workload(Trial trial, WorkloadSettings users) {

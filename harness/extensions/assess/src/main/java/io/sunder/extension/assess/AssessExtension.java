@@ -36,7 +36,7 @@ public final class AssessExtension implements InitCommand.Importer {
                 .findFirst()
                 .orElseThrow();
         FailureScenario crash = new FailureScenario(
-                new Trial(failure, read.with(read.scenario().withTopics(topics)), false, Optional.empty()), false);
+                new Trial(failure, read.with(file -> file.withTopics(topics)), false, Optional.empty()), false);
         StringBuilder text = new StringBuilder();
         List<Note> notes =
                 Stream.concat(read.notes().stream(), crash.remarks().stream()).toList();
@@ -58,8 +58,7 @@ public final class AssessExtension implements InitCommand.Importer {
             text.append("# A scenario has no ephemeral storage, so use 'wipe' wherever a broker fails.\n");
         }
         // A single topic needs no assignment of its replicas.
-        text.append(
-                crash.text(scenario -> (topics.size() == 1 ? scenario.withTopics(topics) : scenario).withName(name)));
+        text.append(crash.text(file -> (topics.size() == 1 ? file.withTopics(topics) : file).with("name", name)));
         return new InitCommand.Draft(text.toString(), untested);
     }
 }

@@ -160,8 +160,8 @@ public final class Assessment {
                     next.put(i, remedy.get());
                     // The row itself has shown which settings have no effect. They must not hide a cure.
                     Configuration changed = remedy.get().change().apply(trial.configuration());
-                    scenarios.add(scenario(trial.on(
-                            changed.with(changed.scenario().withUnchecked(UncheckedSettings.ALL.patterns())))));
+                    scenarios.add(scenario(trial.on(changed.with(
+                            file -> file.adding(UncheckedSettings.KEY, UncheckedSettings.ALL.patterns())))));
                 }
             }
             if (next.isEmpty()) {
@@ -239,7 +239,6 @@ public final class Assessment {
         RunSettings settings = options.runtime()
                 .settings(
                         ScenarioFile.parse(file.toString(), text),
-                        text,
                         new RunStore(options.directory()).root(),
                         RunSettings.DEFAULT_READY_TIMEOUT);
         Validation.require(settings);

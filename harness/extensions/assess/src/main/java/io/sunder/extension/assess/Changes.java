@@ -19,30 +19,23 @@ final class Changes {
     private Changes() {}
 
     static Configuration ofClient(Configuration all, Setting<Map<String, String>> client, Map<String, String> more) {
-        Map<String, String> settings = new HashMap<>(all.scenario().workload().get(client));
-        settings.putAll(more);
-        return all.with(all.scenario().withWorkload(all.scenario().workload().with(client, settings)));
+        return all.with(file -> file.withAll("workload." + client.key(), more));
     }
 
     static Configuration ofTopic(Configuration all, String name, String value) {
-        TopicSpec topic = all.scenario().topics().get(0);
-        Map<String, String> config = new HashMap<>(topic.config());
-        config.put(name, value);
-        return all.with(all.scenario().withTopics(List.of(topic.withConfig(config))));
+        return all.with(file -> file.with("topics[0].config." + name, value));
     }
 
     /** Sets properties on all nodes, in place of the values of single ones. */
     static Configuration ofNodes(Configuration all, Map<String, String> more) {
-        Map<String, String> properties = new HashMap<>(all.scenario().cluster().properties());
-        properties.keySet().removeIf(key -> more.containsKey(ClusterSpec.name(key)));
-        properties.putAll(more);
-        return all.with(all.scenario().withCluster(all.scenario().cluster().withProperties(properties)));
+        return all.with(file -> file.withoutKeys("properties", key -> more.containsKey(ClusterSpec.name(key)))
+                .withAll("properties", more));
     }
 
     static Configuration threeReplicas(Configuration all) {
         Configuration larger = threeBrokers(all);
         TopicSpec topic = larger.scenario().topics().get(0).withReplicationFactor(SOUND_COUNT);
-        return larger.with(larger.scenario().withTopics(List.of(topic)));
+        return larger.with(file -> file.withTopics(List.of(topic)));
     }
 
     /** Adds brokers with the settings of the first. If the nodes are in zones, the brokers are then in three. */
@@ -51,17 +44,16 @@ final class Changes {
         if (cluster.brokers() >= SOUND_COUNT) {
             return all;
         }
-        Configuration larger = all.with(all.scenario()
-                .withCluster(cluster.withBrokers(SOUND_COUNT).withProperties(copied(cluster, 1, cluster.brokers()))));
+        Configuration larger = all.with(
+                file -> file.with("brokers", SOUND_COUNT).with("properties", copied(cluster, 1, cluster.brokers())));
         return all.zones().isEmpty() ? larger : spreadBrokers(larger);
     }
 
     static Configuration threeControllers(Configuration all) {
         Configuration base = new Settings(all.scenario()).isCombined() ? threeBrokers(all) : all;
         Scenario.ClusterSettings cluster = base.scenario().cluster();
-        Configuration larger = base.with(base.scenario()
-                .withCluster(cluster.withControllers(SOUND_COUNT)
-                        .withProperties(copied(cluster, Node.FIRST_CONTROLLER, cluster.controllers()))));
+        Configuration larger = base.with(file -> file.with("controllers", SOUND_COUNT)
+                .with("properties", copied(cluster, Node.FIRST_CONTROLLER, cluster.controllers())));
         return all.zones().isEmpty() || new Settings(all.scenario()).isCombined() ? larger : spreadControllers(larger);
     }
 

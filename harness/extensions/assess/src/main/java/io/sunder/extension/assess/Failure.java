@@ -137,7 +137,13 @@ public record Failure(Scenario written, boolean standard) {
         }
         boolean replacesRequired = bundled().stream()
                 .anyMatch(other -> other.name().equals(scenario.name()) && other.isRequiredByDefault());
-        return new Failure(replacesRequired ? scenario.requiring(DURABILITY) : scenario, false);
+        return new Failure(
+                replacesRequired
+                        ? scenario.document()
+                                .adding("require", DURABILITY.written())
+                                .compile()
+                        : scenario,
+                false);
     }
 
     public String name() {

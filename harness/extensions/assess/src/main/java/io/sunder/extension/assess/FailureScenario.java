@@ -20,6 +20,7 @@ import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.fault.node.RollingFault;
 import io.sunder.harness.fault.node.StopFault;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.scenario.UncheckedSettings;
@@ -222,23 +223,20 @@ final class FailureScenario {
                         .filter(id -> key.endsWith("@" + id))
                         .forEach(id -> properties.putIfAbsent(
                                 ClusterSpec.name(key) + "@" + (Node.FIRST_CONTROLLER + id - 1), value)));
-        return combined.withCluster(combined.cluster().withProperties(properties));
+        return combined.inFull().with("properties", properties).compile();
     }
 
     /** Returns the YAML of the scenario, under a name and with a seed. */
     String text(String name, long seed) {
         // The assessment itself decides which failures may lose what the settings allow.
-        return text(scenario ->
-                scenario.requiring(Requirements.CONTRACT).withName(name).withSeed(seed));
+        return text(file -> file.adding("require", Requirements.CONTRACT.written())
+                .with("name", name)
+                .with("seed", seed));
     }
 
     /** Returns the YAML of the scenario, after a last change. */
-    String text(UnaryOperator<Scenario> change) {
+    String text(UnaryOperator<ScenarioDocument> change) {
         Scenario written = failure.written();
-        Scenario.Limits limits = written.limits()
-                .afterLastHeal()
-                .map(base.limits()::endingAfterLastHeal)
-                .orElse(base.limits());
         // The extension counts twice: a fault may wait that much longer for the effect of another, and then last that
         // much longer itself.
         Duration time = written.limits().time().plus(extension().multipliedBy(2));
@@ -250,9 +248,11 @@ final class FailureScenario {
                 .flatMap(this::onStorage)
                 .map(spec -> afterFirstCommit(spec, time))
                 .toList();
-        Scenario scenario = change.apply(base.withLimits(limits.withTime(time))
-                .withUnchecked(unchecked())
-                .withFaults(faults));
+        ScenarioDocument file = base.inFull().withFaults(faults, time).adding(UncheckedSettings.KEY, unchecked());
+        ScenarioDocument ending = written.limits()
+                .afterLastHeal()
+                .map(end -> file.with("after-last-heal", end))
+                .orElse(file);
         Map<String, String> moved = Map.of(
                 written.topics()
                                 .get(
@@ -262,7 +262,8 @@ final class FailureScenario {
                                 .name() + "-0",
                 subject.name() + "-0");
         return "# " + written.about().replaceAll("\\s+", " ") + "\n"
-                + ScenarioWriter.textWithSecrets(scenario.withoutSecrets(), moved);
+                + ScenarioWriter.text(
+                        change.apply(ending).renamingPartitions(moved).compile());
     }
 
     /**

@@ -32,9 +32,11 @@ final class Placement {
                 .sorted(Comparator.<Integer, Boolean>comparing(id -> !failing.contains(id))
                         .thenComparingInt(id -> minIsr(scenario, id)))
                 .toList();
-        return scenario.withTopics(scenario.topics().stream()
-                .map(topic -> topic.replicas().isEmpty() ? assign(topic, brokers, racks) : topic)
-                .toList());
+        return scenario.inFull()
+                .withTopics(scenario.topics().stream()
+                        .map(topic -> topic.replicas().isEmpty() ? assign(topic, brokers, racks) : topic)
+                        .toList())
+                .compile();
     }
 
     private static int minIsr(Scenario scenario, int broker) {

@@ -211,12 +211,8 @@ final class Remedies {
                 List.of(
                         "kafka-features.sh upgrade --release-version VERSION, once all nodes run that version",
                         "kafka-features.sh upgrade --feature " + ELIGIBLE_LEADERS),
-                all -> all.with(all.scenario()
-                        .withTarget(
-                                old
-                                        ? "kafka:" + ApacheKafka.DEFAULT_VERSION
-                                        : all.scenario().namedTarget().name())
-                        .withCluster(all.scenario().cluster().withoutFeatures())));
+                all -> all.with(file ->
+                        (old ? file.withTarget("kafka:" + ApacheKafka.DEFAULT_VERSION) : file).without("features")));
     }
 
     private static Remedy threeControllers() {

@@ -43,11 +43,9 @@ record Trial(Failure failure, Configuration configuration, boolean namesTopic, O
     }
 
     private static Configuration withAutoCommits(Configuration configuration) {
-        Scenario scenario = configuration.scenario();
         return configuration
                 .autoCommitting()
-                .map(consumer -> configuration.with(
-                        scenario.withWorkload(scenario.workload().with(Workload.CONSUMER, consumer))))
+                .map(consumer -> configuration.with(file -> file.with("workload.consumer", consumer)))
                 .orElse(configuration);
     }
 
@@ -55,8 +53,7 @@ record Trial(Failure failure, Configuration configuration, boolean namesTopic, O
         Scenario all = configuration.scenario();
         int rate =
                 -Math.floorDiv(-all.workload().get(Workload.RATE), all.topics().size());
-        return configuration.with(
-                all.withTopics(List.of(topic)).withWorkload(all.workload().with(Workload.RATE, rate)));
+        return configuration.with(file -> file.withTopics(List.of(topic)).with("workload.rate", rate));
     }
 
     TopicSpec topic() {

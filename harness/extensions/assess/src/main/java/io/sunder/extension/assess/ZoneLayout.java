@@ -99,6 +99,6 @@ record ZoneLayout(Configuration configuration) {
     Configuration withRacks() {
         Map<String, String> racks = new HashMap<>();
         names().forEach(zone -> brokersIn(zone).forEach(id -> racks.put(Racks.RACK + "@" + id, zone)));
-        return configuration.with(configuration.scenario().withProperties(racks));
+        return configuration.with(file -> file.withAll("properties", racks));
     }
 }

@@ -54,7 +54,7 @@ class AssessExtensionTest {
         Scenario scenario = ScenarioFile.parse("mine", text);
         RunSettings settings = RuntimeChoice.NONE
                 .on(Runtimes.forExactReplay())
-                .settings(scenario, text, folder, RunSettings.DEFAULT_READY_TIMEOUT);
+                .settings(scenario, folder, RunSettings.DEFAULT_READY_TIMEOUT);
         assertThat(scenario.faults()).hasSize(faults);
         assertThat(scenario.requirements()).isEqualTo(Requirements.DEFAULT);
         assertThat(RequestComparison.beforeStart(settings)).as(text).hasSize(withoutEffect);

@@ -57,8 +57,7 @@ class FailureScenarioTest {
                     .toList();
             texts.forEach(text -> Validation.require(RuntimeChoice.NONE
                     .on(Runtimes.forExactReplay())
-                    .settings(
-                            ScenarioFile.parse("a", text), text, Path.of("store"), RunSettings.DEFAULT_READY_TIMEOUT)));
+                    .settings(ScenarioFile.parse("a", text), Path.of("store"), RunSettings.DEFAULT_READY_TIMEOUT)));
             assertThat(texts)
                     .hasSize(applicable)
                     .allMatch(

@@ -13,7 +13,6 @@ import io.sunder.extension.hunt.template.InitialSettings;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.KafkaValues;
-import io.sunder.harness.broker.NamedTarget;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
@@ -26,18 +25,20 @@ import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.nemesis.Schedule;
 import io.sunder.harness.fault.random.FaultChain;
 import io.sunder.harness.fault.random.RandomDraws;
+import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.run.Adaptation;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.ClientChoice;
-import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.Scenario.Limits;
+import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.scenario.UncheckedSettings;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.workloads.time.Clock;
 import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -121,21 +122,14 @@ final class EpisodeGenerator implements Episodes {
      * A short metadata log may be deleted before any link has carried its records, and the invariants are then not
      * checked.
      */
-    private Limits limits(FeatureSet features) {
+    private ScenarioDocument withLimits(ScenarioDocument episode, FeatureSet features) {
         Set<EpisodeProperty> properties = sampler.properties(features);
-        Duration simulated = simulatedRecovery(properties);
-        return new Limits(
-                        TIME_LIMIT,
-                        Optional.empty(),
-                        settings.runtime().runsInWorker() ? simulated : RECOVERY,
-                        10,
-                        Duration.ofSeconds(1),
-                        Optional.empty(),
-                        Map.of(),
-                        Limits.UNLIMITED_TRACE,
-                        properties.contains(EpisodeProperty.SHORT_METADATA_LOG),
-                        UncheckedSettings.NONE)
-                .endingAfterLastHeal(LOAD_AFTER_LAST_HEAL);
+        return episode.with("time-limit", TIME_LIMIT)
+                .with("after-last-heal", LOAD_AFTER_LAST_HEAL)
+                .with("recovery-limit", settings.runtime().runsInWorker() ? simulatedRecovery(properties) : RECOVERY)
+                .with("min-acknowledged", 10)
+                .with("unavailable-limit", Duration.ofSeconds(1))
+                .with("allow-missing-evidence", properties.contains(EpisodeProperty.SHORT_METADATA_LOG));
     }
 
     private Duration simulatedRecovery(Set<EpisodeProperty> episode) {
@@ -334,43 +328,60 @@ final class EpisodeGenerator implements Episodes {
         boolean electsPeriodically =
                 faults.stream().anyMatch(spec -> spec.effects().has(PossibleEffects.Trait.EMPTY_LOG_DIR));
         EpisodeBuilder episode = sampler.apply(plan.features(), DEFAULT_TOPIC);
-        Scenario scenario = new Scenario(
-                Hunt.NAME,
-                "An episode with the features "
-                        + String.join(", ", plan.features().names()) + ".",
-                new NamedTarget(settings.target().toString()),
-                episode.cluster()
-                        .overriding(electsPeriodically ? PERIODIC_ELECTIONS : Map.of())
-                        .overriding(settings.properties()),
-                // An unreplicated topic must keep its minimum ISR of 1.
-                episode.topics().stream()
-                        .map(one -> one.replicationFactor() == 1 ? one : one.inheriting(settings.properties()))
-                        .toList(),
-                settings.target() instanceof ApacheKafka
-                        ? episode.workload().with(Workload.CLIENT, ClientChoice.OF_TARGET)
-                        : episode.workload(),
-                limits(plan.features()),
-                seed,
-                Requirements.CONTRACT,
-                Schedule.of(faults),
-                Optional.empty(),
-                ExpectedVerdict.VALID);
-        return Adaptation.of(scenario.withUnchecked(drawnSettings(scenario)), change -> {});
+        ClusterSettings cluster = episode.cluster()
+                .overriding(electsPeriodically ? PERIODIC_ELECTIONS : Map.of())
+                .overriding(settings.properties());
+        // An unreplicated topic must keep its minimum ISR of 1.
+        List<TopicSpec> topics = episode.topics().stream()
+                .map(one -> one.replicationFactor() == 1 ? one : one.inheriting(settings.properties()))
+                .toList();
+        ScenarioDocument document = ScenarioDocument.generate(
+                        Hunt.NAME,
+                        "",
+                        YamlMapping.of(
+                                "name",
+                                Hunt.NAME,
+                                "about",
+                                "An episode with the features "
+                                        + String.join(", ", plan.features().names()) + ".",
+                                "target",
+                                settings.target(),
+                                "brokers",
+                                cluster.brokers(),
+                                "controllers",
+                                cluster.controllers(),
+                                "properties",
+                                cluster.properties(),
+                                "features",
+                                cluster.features(),
+                                "seed",
+                                seed,
+                                "require",
+                                Requirements.CONTRACT.written(),
+                                UncheckedSettings.KEY,
+                                drawnSettings(cluster, topics, episode.workload())))
+                .withTopics(topics)
+                .withWorkload(
+                        settings.target() instanceof ApacheKafka
+                                ? episode.workload().with(Workload.CLIENT, ClientChoice.OF_TARGET)
+                                : episode.workload())
+                .withSchedule(Schedule.of(faults), TIME_LIMIT);
+        return Adaptation.of(withLimits(document, plan.features()).compile(), change -> {});
     }
 
     /** The user has not asked for the settings that the hunt draws, so a target or an episode may leave them unused. */
-    private List<String> drawnSettings(Scenario episode) {
+    private List<String> drawnSettings(ClusterSettings cluster, List<TopicSpec> topics, WorkloadSettings workload) {
         if (settings.properties().isEmpty()) {
             return UncheckedSettings.ALL.patterns();
         }
         Set<String> written =
                 settings.properties().keySet().stream().map(ClusterSpec::name).collect(Collectors.toSet());
         return Stream.concat(
-                        episode.topics().stream().map(TopicSpec::config),
+                        topics.stream().map(TopicSpec::config),
                         Stream.of(
-                                episode.cluster().properties(),
-                                episode.workload().get(Workload.PRODUCER),
-                                episode.workload().get(Workload.CONSUMER),
+                                cluster.properties(),
+                                workload.get(Workload.PRODUCER),
+                                workload.get(Workload.CONSUMER),
                                 Map.of(Workload.PRODUCER_ACKS.key(), "")))
                 .flatMap(values -> values.keySet().stream())
                 .map(ClusterSpec::name)

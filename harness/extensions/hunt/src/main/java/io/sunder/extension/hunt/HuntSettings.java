@@ -15,6 +15,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -119,9 +120,14 @@ public record HuntSettings(
         return choice.orDefault();
     }
 
+    /** Returns a scenario on this hunt's target, without its own faults. */
+    ScenarioDocument withoutFaults(Scenario scenario) {
+        return scenario.inFull().without("faults").without("nemesis").withTarget(target.toString());
+    }
+
     /** Returns how an episode is run. */
     RunSettings episode(Scenario scenario) {
-        return choice.settings(scenario, "", new RunStore(directory).root(), READY_TIMEOUT);
+        return choice.settings(scenario, new RunStore(directory).root(), READY_TIMEOUT);
     }
 
     /** Returns whether the episodes record which code of the server they reach. */
@@ -146,11 +152,9 @@ public record HuntSettings(
 
     /** Returns what decides the episodes and their results, apart from the seed. */
     JobIdentity episodesIdentity() {
-        Scenario kept = base.orElseGet(() -> ScenarioFile.parse(Hunt.NAME, BLANK_SCENARIO))
-                .withTarget(target.toString())
-                .withProperties(properties)
-                .withFaults(List.of())
-                .withoutNemesis();
+        Scenario kept = withoutFaults(base.orElseGet(() -> ScenarioFile.parse(Hunt.NAME, BLANK_SCENARIO)))
+                .withAll("properties", properties)
+                .compile();
         JobIdentity identity = JobIdentity.of(episode(kept));
         if (base.isEmpty()) {
             identity = identity.withOnlyProperties();

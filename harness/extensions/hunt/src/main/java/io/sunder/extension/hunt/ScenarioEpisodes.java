@@ -77,9 +77,7 @@ final class ScenarioEpisodes implements Episodes {
 
     /** Throws as {@link Episodes#of}. */
     ScenarioEpisodes(Scenario scenario, HuntSettings settings) {
-        base = scenario.withTarget(settings.target().toString())
-                .withFaults(List.of())
-                .withoutNemesis();
+        base = settings.withoutFaults(scenario).compile();
 
         Validation.require(settings.episode(base));
         required = settings.features().required();
@@ -251,20 +249,17 @@ final class ScenarioEpisodes implements Episodes {
         boolean replacesSettings = faults.stream()
                 .flatMap(fault -> fault.effects().details(PossibleEffects.Settings.class))
                 .anyMatch(change -> !Collections.disjoint(change.values().keySet(), DURABILITY_SETTINGS));
-        Scenario episode = new Scenario(
-                Hunt.NAME,
-                "An episode of the scenario " + base.name() + ".",
-                base.namedTarget(),
-                base.cluster(),
-                base.topics(),
-                base.workload(),
-                base.limits().endingAfterLastHeal(LOAD_AFTER_LAST_HEAL),
-                seed,
-                replacesSettings ? base.requirements().and(Requirements.CONTRACT) : base.requirements(),
-                Schedule.of(faults),
-                Optional.empty(),
-                ExpectedVerdict.VALID);
-        return episode.withTimeLimit(limit);
+        return base.inFull()
+                .with("name", Hunt.NAME)
+                .with("about", "An episode of the scenario " + base.name() + ".")
+                .with("seed", seed)
+                .without("nodes")
+                .withSchedule(Schedule.of(faults), limit)
+                .with("time-limit", limit)
+                .with("after-last-heal", LOAD_AFTER_LAST_HEAL)
+                .adding("require", replacesSettings ? Requirements.CONTRACT.written() : List.of())
+                .with("expect", ExpectedVerdict.VALID.verdict())
+                .compile();
     }
 
     /** Faults of which each waits for the heal of the previous one. */

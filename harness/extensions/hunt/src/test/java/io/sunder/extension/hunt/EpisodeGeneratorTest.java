@@ -282,12 +282,12 @@ class EpisodeGeneratorTest {
         EpisodeGenerator generator = generator(
                 "kafka", Map.of("min.insync.replicas", "1"), Runtimes.named("simulation"), FeatureChoice.RANDOM);
         // A later feature can choose the other group protocol, or fewer producers.
-        var overridden = new UncheckedSettings(List.of(
+        var overridden = List.of(
                 "heartbeat.interval.ms",
                 "session.timeout.ms",
                 "partition.assignment.strategy",
                 "group.remote.assignor",
-                "producer-acks"));
+                "producer-acks");
         Set<String> warnings = new TreeSet<>();
         for (int i = 1; i <= 500; i++) {
             Scenario scenario = generator.scenario(generator.draw(draws), i);
@@ -297,8 +297,7 @@ class EpisodeGeneratorTest {
                     .isTrue();
             warnings.addAll(RequestComparison.beforeStart(ScheduleFile.replaySettings(
                     Map.of(),
-                    scenario.withLimits(scenario.limits().withUnchecked(overridden)),
-                    "name: s",
+                    scenario.document().with(UncheckedSettings.KEY, overridden).compile(),
                     Path.of(""))));
         }
 

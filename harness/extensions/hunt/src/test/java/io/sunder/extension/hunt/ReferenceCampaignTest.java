@@ -142,7 +142,6 @@ class ReferenceCampaignTest {
                 .budget(budget);
         runtime.ifPresent(chosen -> campaign.configure((source, text, store) -> new RunSettings(
                 ScenarioFile.parse(source, text),
-                text,
                 store,
                 new LinkEngine.Auto(),
                 RunSettings.DEFAULT_READY_TIMEOUT,

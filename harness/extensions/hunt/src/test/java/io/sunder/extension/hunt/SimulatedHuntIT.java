@@ -108,7 +108,7 @@ class SimulatedHuntIT {
 
         CampaignReport report = new Campaign(List.of(file.toString()), folder.resolve("campaign"))
                 .configure((source, text, store) -> ScheduleFile.replaySettings(
-                        Map.of("runtime", "simulation"), ScenarioFile.parse(source, text), text, store))
+                        Map.of("runtime", "simulation"), ScenarioFile.parse(source, text), store))
                 // The clock stands still, so that a slow machine has time to shrink.
                 .run(new ParallelRunner(runs, RunExecutor.freshClusters(runs), () -> 0), stopBeforeRealNodes);
 

@@ -62,8 +62,8 @@ class KafkaFaultsInScenariosTest {
                 """);
         Fault injected =
                 ConfigFault.ofBrokers(Optional.of(new Selector.ById(1)), Map.of("ssl.keystore.password", "hunter2"));
-        RunSettings settings = new RunSettings(
-                scenario, "name: s", Path.of("store"), new LinkEngine.Embedded(), Duration.ofSeconds(33));
+        RunSettings settings =
+                new RunSettings(scenario, Path.of("store"), new LinkEngine.Embedded(), Duration.ofSeconds(33));
         String text = new ScheduleFile(settings, key -> List.of())
                 .text(
                         List.of(new InjectedFault(

@@ -167,8 +167,9 @@ final class SimulatedRun {
                 .plus(readyTimeout)
                 .plus(TIME_LIMIT_MARGIN);
         return new WorkerRequest(
+                // In full, so that the order of the author's settings cannot change the run of a seed.
                 ScenarioWriter.textWithSecrets(
-                        written.withTarget(run.settings().cluster().target().toString())),
+                        written.inFull().withTarget(written.target().toString()).compile()),
                 written.seed(),
                 run.directory().path().toString(),
                 readyTimeout.toMillis(),

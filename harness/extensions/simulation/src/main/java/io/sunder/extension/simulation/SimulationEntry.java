@@ -25,15 +25,12 @@ public final class SimulationEntry {
     /**
      * Runs a simulation to its end without any output, and saves its verdict and its report.
      *
-     * @param scenario a runnable scenario, from {@link ScenarioWriter#textWithSecrets}
-     * @param text the scenario as its author wrote it
+     * @param scenario the text of a {@linkplain ScenarioWriter#portable portable} document
      * @param directory a new run directory
      */
-    public static void run(String scenario, String text, Duration readyTimeout, Path directory)
-            throws InterruptedException {
+    public static void run(String scenario, Duration readyTimeout, Path directory) throws InterruptedException {
         RunSettings settings = new RunSettings(
                 ScenarioFile.parse("scenario.yaml", scenario),
-                text,
                 directory,
                 new LinkEngine.Embedded(),
                 readyTimeout,

@@ -35,7 +35,6 @@ public final class SimulationMain {
         Scenario scenario = ScenarioFile.parse("scenario.yaml", request.scenario());
         RunSettings settings = new RunSettings(
                 scenario,
-                request.scenario(),
                 WorkerLoop.RUN_DIRECTORY,
                 new LinkEngine.Embedded(),
                 Duration.ofMillis(request.readyTimeoutMillis()),

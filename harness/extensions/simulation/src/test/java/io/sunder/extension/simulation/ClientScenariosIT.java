@@ -15,7 +15,6 @@ import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
@@ -57,12 +56,12 @@ class ClientScenariosIT {
     @ParameterizedTest
     @CsvSource({"last-epochs, FORGOTTEN_PRODUCER_ID", "groups-without-members, LOST_COMMIT"})
     void aReleaseWithTheCoordinatorBugIsInvalid(String name, AnomalyKind kind) throws InterruptedException {
-        Scenario scenario = scenario(name).withTarget("kafka:4.0.0");
+        Scenario scenario = scenario(name).document().withTarget("kafka:4.0.0").compile();
         List<AnomalyKind> found = new ArrayList<>();
 
         // Not every schedule shows the bug, and a new version of a library can change the schedule of a seed.
         for (long seed = 1; seed <= MAX_SEEDS && !found.contains(kind); seed++) {
-            simulate(scenario.withSeed(seed)).verdict().violations().stream()
+            simulate(scenario.document().with("seed", seed).compile()).verdict().violations().stream()
                     .map(Findings::kind)
                     .forEach(found::add);
         }
@@ -77,7 +76,6 @@ class ClientScenariosIT {
     private RunResult simulate(Scenario scenario) throws InterruptedException {
         RunSettings settings = new RunSettings(
                 scenario,
-                ScenarioWriter.text(scenario),
                 store,
                 new LinkEngine.Auto(),
                 RunSettings.DEFAULT_READY_TIMEOUT,

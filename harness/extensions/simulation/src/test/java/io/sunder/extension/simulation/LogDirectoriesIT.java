@@ -15,7 +15,6 @@ import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.simulator.SimulatorJdk;
 import io.sunder.workloads.time.Clock;
@@ -54,10 +53,11 @@ class LogDirectoriesIT {
 
     private RunResult simulate(String name) throws InterruptedException {
         Scenario scenario = ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow())
-                .withSeed(1);
+                .document()
+                .with("seed", 1)
+                .compile();
         RunSettings settings = new RunSettings(
                 scenario,
-                ScenarioWriter.text(scenario),
                 store,
                 new LinkEngine.Auto(),
                 RunSettings.DEFAULT_READY_TIMEOUT,

@@ -15,7 +15,6 @@ import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.event.QuorumEvent.MetadataWrite;
@@ -62,7 +61,8 @@ class QuorumScenariosIT {
     /** The upgrade has a witness only if every node has logged the new version. */
     @Test
     void aStaticQuorumOfTheOldestSupportedVersionCanBeUpgraded() throws InterruptedException {
-        RunResult run = simulate(library("rolling-upgrade").withTarget("kafka:3.3.2"));
+        RunResult run = simulate(
+                library("rolling-upgrade").document().withTarget("kafka:3.3.2").compile());
 
         assertThat(run.verdict().outcome()).as(run.verdict()::toJson).isEqualTo(Verdict.Outcome.VALID);
     }
@@ -74,7 +74,6 @@ class QuorumScenariosIT {
     private RunResult simulate(Scenario scenario) throws InterruptedException {
         RunSettings settings = new RunSettings(
                 scenario,
-                ScenarioWriter.text(scenario),
                 store,
                 new LinkEngine.Auto(),
                 RunSettings.DEFAULT_READY_TIMEOUT,

@@ -47,7 +47,6 @@ public final class ReplayPass {
     public Run run(String scenario, Level level) {
         RunSettings settings = new RunSettings(
                 ScenarioFile.parse("scenario.yaml", scenario),
-                scenario,
                 store,
                 new LinkEngine.Embedded(),
                 RunSettings.DEFAULT_READY_TIMEOUT,

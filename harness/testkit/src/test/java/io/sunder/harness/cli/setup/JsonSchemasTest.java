@@ -114,7 +114,7 @@ class JsonSchemasTest {
                 "x",
                 "{name: x, time-limit: 5m, workload: {name: application, command: a, reads: orders, writes: orders-out, guarantee: at-least-once}}",
                 Overrides.NONE.set(
-                        "the test", new NemesisSpec(NemesisKinds.ALL, Duration.ofSeconds(2)).yaml(), "nemesis"));
+                        "the test", "nemesis", new NemesisSpec(NemesisKinds.ALL, Duration.ofSeconds(2)).yaml()));
 
         assertThat(errors(SCENARIO, ScenarioWriter.text(random))).isEmpty();
         assertThat(errors(SCENARIO, ScenarioWriter.text(random.withRandomFaults(new SplittableRandom(1)))))

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioSecrets;
 import io.sunder.harness.scenario.ScenarioWriter;
 import org.junit.jupiter.api.Test;
 
@@ -22,13 +23,13 @@ class SecretsOfExtensionsTest {
     @Test
     void aWrittenScenarioListsItsMissingSecrets() {
         Scenario scenario = ScenarioFile.parse("s.yaml", TEXT);
-        scenario.requireSecrets();
+        ScenarioSecrets.require(scenario);
         assertEquals(scenario, ScenarioFile.parse("again", ScenarioWriter.textWithSecrets(scenario)));
 
         Scenario written = ScenarioFile.parse("scenario.yaml", ScenarioWriter.text(scenario));
-        assertEquals(scenario.withoutSecrets(), written);
-        String message =
-                assertThrows(ScenarioException.class, written::requireSecrets).getMessage();
+        assertEquals(ScenarioSecrets.masked(scenario), written);
+        String message = assertThrows(ScenarioException.class, () -> ScenarioSecrets.require(written))
+                .getMessage();
         assertTrue(message.contains("ssl.key.password@2 (--property ssl.key.password@2=VALUE"), message);
         assertTrue(message.contains("sasl.jaas.config (in its workload's 'producer')"), message);
         assertTrue(message.contains("ssl.truststore.password (in its workload's 'consumer')"), message);

@@ -32,7 +32,7 @@ class LibraryRequestsTest {
         assertThat(ScenarioLibrary.names()).allSatisfy(name -> {
             String text = ScenarioLibrary.text(name).orElseThrow();
             RunSettings settings =
-                    ScheduleFile.replaySettings(Map.of(), ScenarioFile.parse(name, text), text, Path.of("store"));
+                    ScheduleFile.replaySettings(Map.of(), ScenarioFile.parse(name, text), Path.of("store"));
             assertThat(RequestComparison.beforeStart(settings)).isEmpty();
         });
     }

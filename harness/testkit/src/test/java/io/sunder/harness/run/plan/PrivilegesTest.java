@@ -113,7 +113,9 @@ class PrivilegesTest {
                     kind.name(),
                     "name: s\ncontrollers: 3\nfaults: [{at: 1s, " + kind.name() + ": " + kind.example() + "}]\n"
                             + "workload: {name: application, command: x, reads: orders, writes: b, guarantee: exactly-once}");
-            assertThat(Privileges.of(scenario).equals(Privileges.of(scenario.withFaults(List.of()))))
+            assertThat(Privileges.of(scenario)
+                            .equals(Privileges.of(
+                                    scenario.document().withFaults(List.of()).compile())))
                     .as("whether %s is confined to its run", kind)
                     .isEqualTo(!kind.name().equals("run"));
         }
@@ -136,7 +138,6 @@ class PrivilegesTest {
                 .filter(setting -> setting.defaultValue() instanceof String || setting.defaultValue() instanceof Map)
                 .map(Setting::key);
         List<String> examined = List.of(
-                "target",
                 "properties",
                 "images",
                 "config",
@@ -146,7 +147,7 @@ class PrivilegesTest {
                 "kafka",
                 "targetBroker",
                 "toxiproxy");
-        List<String> neverExecuted = List.of("name", "about", "require", "contract", "features", "text");
+        List<String> neverExecuted = List.of("name", "about", "require", "contract", "features");
         List<String> neverReadFromAFile = List.of("store", "jvmOptions");
         assertThat(Stream.concat(fields, settings))
                 .isNotEmpty()

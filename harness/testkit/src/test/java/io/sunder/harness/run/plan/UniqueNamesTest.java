@@ -25,7 +25,7 @@ class UniqueNamesTest {
     private static final RunNames NAMES = new RunNames(PREFIX);
 
     private static RunSettings settings(Scenario scenario) {
-        return new RunSettings(scenario, "", Path.of("store"), new LinkEngine.Auto(), Duration.ofMinutes(1));
+        return new RunSettings(scenario, Path.of("store"), new LinkEngine.Auto(), Duration.ofMinutes(1));
     }
 
     private static Scenario onExistingCluster(String source, String text) {

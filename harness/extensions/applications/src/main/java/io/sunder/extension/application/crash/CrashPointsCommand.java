@@ -31,7 +31,6 @@ import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.Warning.Advice;
 import java.nio.file.Files;
@@ -175,7 +174,7 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
                 ? written
                 : SweepSchedule.replacingFaults(
                         written, application, choice.orDefault().replaysExactly(), slowTime);
-        return options.settings(swept, ScenarioWriter.textWithSecrets(swept), choice);
+        return options.settings(swept, choice);
     }
 
     private void print(Conclusion conclusion, RunDirectory run, CrashSweep sweep, Console console) {

@@ -322,7 +322,6 @@ public final class CrashSweep {
     }
 
     private static void write(Path file, CrashRuns crashRuns, CrashPoint point) {
-        Seal.ofThisUser()
-                .write(file, ScenarioWriter.text(crashRuns.scenario(point).withoutSecrets()));
+        Seal.ofThisUser().write(file, ScenarioWriter.text(crashRuns.scenario(point)));
     }
 }

@@ -14,6 +14,7 @@ import io.sunder.harness.link.Delay;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
@@ -98,9 +99,11 @@ public final class SweepSchedule {
         }
         // The time after the faults shows how often an application commits that they have blocked.
         Duration time = Collections.max(List.of(scenario.limits().time(), end.plus(slow.isEmpty() ? pause : slowTime)));
-        return scenario.withoutNemesis()
-                .withFaults(faults)
-                .withLimits(scenario.limits().withTime(time).withMinAcknowledged(1));
+        return scenario.inFull()
+                .withFaults(faults, time)
+                .without("nemesis")
+                .with("min-acknowledged", 1)
+                .compile();
     }
 
     /**
@@ -238,11 +241,11 @@ public final class SweepSchedule {
             }
         }
         faults.add(crash);
-        Scenario.Limits limits = scenario.limits();
-        return scenario.withFaults(faults)
-                .withLimits(
-                        isAdded()
-                                ? limits.withTime(limits.time().plus(SLOW_TIME)).endingAfterLastHeal(AFTER_CRASH)
-                                : limits);
+        ScenarioDocument crashing = isAdded()
+                ? scenario.inFull()
+                        .withFaults(faults, scenario.limits().time().plus(SLOW_TIME))
+                        .with("after-last-heal", AFTER_CRASH)
+                : scenario.inFull().withFaults(faults);
+        return crashing.compile();
     }
 }

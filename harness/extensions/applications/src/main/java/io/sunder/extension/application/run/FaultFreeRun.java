@@ -8,6 +8,7 @@ import io.sunder.harness.cluster.evidence.NodeData;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.fault.nemesis.Schedule;
 import io.sunder.harness.run.admin.RunTopics;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.phase.TestBed;
@@ -36,11 +37,12 @@ final class FaultFreeRun {
 
     /** Creates the second run of {@code original}, whose cluster {@code tested} is still running. */
     FaultFreeRun(RunContext original, TestBed tested, ApplicationSpec application) {
-        Scenario scenario = original.scenario().withFaults(List.of()).withoutNemesis();
+        Scenario first = original.scenario();
+        Scenario scenario = first.inRun(first.topics(), first.workload(), Schedule.of(List.of()), Optional.empty());
         Path directory = original.directory().faultFree();
         RunException.wrapIo(directory + " cannot be created", () -> Files.createDirectories(directory));
         this.run = new RunContext(
-                original.settings().withScenario(scenario, ""),
+                original.settings().withScenario(scenario),
                 RunDirectory.of(directory),
                 original.console(),
                 original.stop(),

@@ -83,7 +83,6 @@ class ApplicationDiagnosisTest {
         String text = YAML.formatted(setting) + key;
         RunSettings settings = new RunSettings(
                 ScenarioFile.parse("s.yaml", text),
-                text,
                 Path.of("store"),
                 new LinkEngine.Auto(),
                 RunSettings.DEFAULT_READY_TIMEOUT);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioSecrets;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
@@ -97,7 +98,7 @@ class ApplicationParserTest {
                 parse("command: x, reads: a, results: 'psql --password hunter2', env: {DB_PASSWORD: hunter2}"));
 
         assertThat(saved).doesNotContain("hunter2");
-        assertThatThrownBy(ScenarioFile.parse("saved", saved)::requireSecrets)
+        assertThatThrownBy(() -> ScenarioSecrets.require(ScenarioFile.parse("saved", saved)))
                 .hasMessageContainingAll("DB_PASSWORD", "'results'");
     }
 

@@ -32,7 +32,7 @@ class ShrunkApplicationTest {
         FakeBroker broker = new FakeBroker(1, scenario -> scenario.faults().isEmpty() ? Map.of() : Map.of(LOST, 1.0));
 
         Scenario smallest = ShrinkerTest.shrinker(directory, broker, 3, Duration.ofDays(30))
-                .shrink(original, original, List.of())
+                .shrink(original.inFull().compile(), original, List.of())
                 .smallest()
                 .orElseThrow();
 

@@ -1,11 +1,13 @@
 package io.sunder.extension.assess.input;
 
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * A user's cluster, topics and clients, ready to be tested. {@link ConfigurationFiles} reads one.
@@ -51,8 +53,9 @@ public record Configuration(
         return properties.contains(property);
     }
 
-    /** Returns a copy with another scenario. */
-    public Configuration with(Scenario changed) {
+    /** Returns a copy with an edit of its scenario, in which every value is written out. */
+    public Configuration with(UnaryOperator<ScenarioDocument> edit) {
+        Scenario changed = edit.apply(scenario.inFull()).compile();
         return new Configuration(changed, zones, properties, autoCommitting, origins, notes);
     }
 

@@ -5,15 +5,14 @@ import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Privilege;
-import io.sunder.harness.fault.nemesis.Schedule;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.plan.Privileges;
-import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.histories.history.Requirements;
+import io.sunder.harness.scenario.ScenarioSecrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -121,22 +120,14 @@ public final class ConfigurationFiles {
         Overrides overrides =
                 target.map(name -> Overrides.NONE.target("--target", name)).orElse(Overrides.NONE);
         Scenario written = ScenarioFile.parse(file.toString(), text, overrides);
-        Scenario scenario = new Scenario(
-                written.name(),
-                written.about(),
-                written.namedTarget(),
-                written.cluster(),
-                written.topics(),
-                written.workload(),
-                written.limits(),
-                written.seed(),
-                Requirements.DEFAULT,
-                Schedule.of(List.of()),
-                Optional.empty(),
-                ExpectedVerdict.VALID);
-        List<Privilege> privileges = Privileges.of(scenario.withTarget(
-                target.isPresent() ? "kafka" : written.namedTarget().name()));
-        if (!privileges.isEmpty() || !scenario.withoutSecrets().equals(scenario)) {
+        ScenarioDocument kept =
+                written.inFull().with("time-limit", written.limits().time());
+        for (String key : List.of("require", "contract", "nodes", "faults", "nemesis", "expect")) {
+            kept = kept.without(key);
+        }
+        Scenario scenario = kept.compile();
+        List<Privilege> privileges = Privileges.of((target.isPresent() ? kept.withTarget("kafka") : kept).compile());
+        if (!privileges.isEmpty() || !ScenarioSecrets.masked(scenario).equals(scenario)) {
             throw new ScenarioException(
                     file.toString(),
                     "an assessment runs no program, loads no class and saves no secret of its files; remove those\n"

@@ -11,12 +11,10 @@ import io.sunder.harness.broker.KafkaValues;
 import io.sunder.harness.broker.QuorumSettings;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.scenario.Racks;
-import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
-import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.scenario.UncheckedSettings;
 import io.sunder.workloads.client.ClientDefaults;
-import io.sunder.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -107,30 +105,36 @@ final class DeploymentScenario {
                         .toList(),
                 topics);
         noteShortRetention();
-        Scenario empty = ScenarioFile.parse("configuration", EMPTY);
-        Scenario scenario = empty.withTarget(target.orElseGet(() -> Releases.target(deployment.versions, notes)))
-                .withCluster(withMetadataVersion(empty.cluster())
-                        .withBrokers(testedBrokers.size())
-                        .withControllers(testedControllers.size())
-                        .withProperties(properties))
+        ScenarioDocument file = ScenarioDocument.parse("configuration", EMPTY)
+                .withTarget(target.orElseGet(() -> Releases.target(deployment.versions, notes)))
+                .withAll("features", features())
+                .with("brokers", testedBrokers.size())
+                .with("controllers", testedControllers.size())
+                .withAll("properties", properties)
                 .withTopics(topics)
-                .withWorkload(empty.workload()
-                        .with(Workload.RATE, SENDS_PER_SECOND_AND_TOPIC * topics.size())
-                        .with(Workload.PRODUCER, producer.values())
-                        .with(Workload.CONSUMER, consumer.values()));
-        Scenario checked = scenario.withUnchecked(Stream.of(
-                        nodes.values().stream().map(this::values),
-                        topics.stream().map(TopicSpec::config),
-                        Stream.concat(Stream.of(producer, consumer), autoCommitting.stream())
-                                .map(DeclaredClient::values))
-                .flatMap(all -> all)
-                .flatMap(settings -> settings.keySet().stream())
-                .filter(name -> !SettingFilter.DECIDING.contains(name))
-                .toList());
+                .with("workload.rate", SENDS_PER_SECOND_AND_TOPIC * topics.size())
+                .withAll("workload.producer", producer.values())
+                .withAll("workload.consumer", consumer.values());
+        ScenarioDocument checked = file.adding(
+                UncheckedSettings.KEY,
+                Stream.of(
+                                nodes.values().stream().map(this::values),
+                                topics.stream().map(TopicSpec::config),
+                                Stream.concat(Stream.of(producer, consumer), autoCommitting.stream())
+                                        .map(DeclaredClient::values))
+                        .flatMap(all -> all)
+                        .flatMap(settings -> settings.keySet().stream())
+                        .filter(name -> !SettingFilter.DECIDING.contains(name))
+                        .toList());
         notes.scaled("one partition and " + SENDS_PER_SECOND_AND_TOPIC
                 + " sends per second for each topic; one producer, one consumer, and one partition of offsets");
         return new Configuration(
-                checked, zonesOf(nodes), facts, autoCommitting.map(DeclaredClient::values), origins, notes.list());
+                checked.compile(),
+                zonesOf(nodes),
+                facts,
+                autoCommitting.map(DeclaredClient::values),
+                origins,
+                notes.list());
     }
 
     private Set<Property> storage() {
@@ -243,16 +247,16 @@ final class DeploymentScenario {
     }
 
     /** A version such as {@code 3.9} stands for its last level. An old one lacks features such as eligible leaders. */
-    private ClusterSettings withMetadataVersion(ClusterSettings cluster) {
+    private Map<String, Integer> features() {
         return deployment
                 .metadataVersion
-                .map(version -> cluster.withFeature(
+                .map(version -> Map.of(
                         QuorumSettings.METADATA_VERSION,
                         KafkaValues.metadataLevel(version.value())
                                 .orElseThrow(() -> version.error(
                                         "the metadata version " + version.value() + " is unknown; one from 3.3 to "
                                                 + ApacheKafka.DEFAULT_VERSION + " was expected"))))
-                .orElse(cluster);
+                .orElse(Map.of());
     }
 
     private Map<String, DeclaredSetting> tested(Map<String, DeclaredSetting> settings, KafkaDefinitions known) {

@@ -79,9 +79,7 @@ final class ComparedScenario {
 
     /** Returns the settings of a run on the build under test. */
     RunSettings withSeed(long seed) {
-        return seed == found.scenario().seed()
-                ? found
-                : fixed.withScenario(fixed.scenario().withSeed(seed), "");
+        return seed == found.scenario().seed() ? found : fixed.withSeed(seed);
     }
 
     /** Returns why the reference cannot run it. */

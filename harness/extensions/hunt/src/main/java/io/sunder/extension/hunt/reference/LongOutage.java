@@ -6,8 +6,8 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.triage.Urgency;
 import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.Limits;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.FaultImpact;
 import java.time.Duration;
@@ -153,9 +153,8 @@ final class LongOutage {
     RunSettings nextDemonstration() {
         List<Long> seeds = hits();
         RunSettings settings = scenario.withSeed(seeds.get(demonstrations++ % seeds.size()));
-        Scenario unlimited = settings.scenario();
-        return settings.withScenario(
-                unlimited.withLimits(unlimited.limits().withMaxUnavailable(Duration.ofMillis(limitMs()))), "");
+        ScenarioDocument limited = settings.scenario().document().with("max-unavailable", Duration.ofMillis(limitMs()));
+        return settings.withScenario(limited.compile());
     }
 
     FindingAttribution attribution(String referenceName) {

@@ -92,7 +92,10 @@ public final class Reference implements ReferenceBuild {
     RunSettings settings(RunSettings tested) {
         RunSettings other = tested.withUnmodifiedTarget(target.toString());
         // The reference may lack settings that the build has.
-        return other.withScenario(other.scenario().withUnchecked(UncheckedSettings.ALL.patterns()), other.text())
+        return other.withScenario(other.scenario()
+                        .document()
+                        .adding(UncheckedSettings.KEY, UncheckedSettings.ALL.patterns())
+                        .compile())
                 .withJvmOptions(tested.jvmOptions().stream()
                         .filter(option -> !option.equals(InstrumentedJar.OPTION))
                         .toList());

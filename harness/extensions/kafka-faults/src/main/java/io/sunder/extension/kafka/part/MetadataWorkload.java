@@ -106,7 +106,7 @@ public final class MetadataWorkload implements AutoCloseable {
                     : List.of(new Mismatch(
                             "its 'metadata-rate' needs " + Capability.MANAGED_KAFKA.description(),
                             "without its metadata-rate",
-                            one -> one.withWorkload(one.workload().with(Workload.METADATA_RATE, 0))));
+                            one -> one.without("workload." + Workload.METADATA_RATE.key())));
         }
 
         @Override

@@ -43,7 +43,7 @@ class SimulationRuntimeChoiceTest {
     }
 
     private static ClusterRuntime runtime(RuntimeChoice choice, Scenario scenario) {
-        return choice.settings(scenario, "", Path.of("store"), Duration.ofMinutes(1))
+        return choice.settings(scenario, Path.of("store"), Duration.ofMinutes(1))
                 .runtime();
     }
 }
