@@ -228,33 +228,23 @@ public final class ContractJson {
     }
 
     private static boolean flag(JsonNode node, String field, boolean otherwise) {
-        JsonNode found = node.get(field);
-        if (found == null) {
-            return otherwise;
-        }
-        if (!found.isBoolean()) {
-            throw new IllegalArgumentException("contract field " + field + " must be true or false, found " + found);
-        }
-        return found.asBoolean();
+        return node.has(field) ? value(node, field, Boolean.class) : otherwise;
     }
 
     private static int count(JsonNode node, String field, int otherwise) {
-        long count = number(node, field, otherwise);
-        if (count != (int) count) {
-            throw new IllegalArgumentException("contract field " + field + " must be an integer, found " + count);
-        }
-        return (int) count;
+        return node.has(field) ? value(node, field, Integer.class) : otherwise;
     }
 
     private static long number(JsonNode node, String field, long otherwise) {
-        JsonNode found = node.get(field);
-        if (found == null) {
-            return otherwise;
+        return node.has(field) ? value(node, field, Long.class) : otherwise;
+    }
+
+    private static <T> T value(JsonNode node, String field, Class<T> type) {
+        try {
+            return StrictJson.read(node.path(field), "contract field " + field, type);
+        } catch (MalformedEventException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         }
-        if (!found.isIntegralNumber() || !found.canConvertToLong()) {
-            throw new IllegalArgumentException("contract field " + field + " must be an integer, found " + found);
-        }
-        return found.asLong();
     }
 
     /**

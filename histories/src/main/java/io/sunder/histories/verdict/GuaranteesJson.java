@@ -1,12 +1,15 @@
 package io.sunder.histories.verdict;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.StrictJson;
+import io.sunder.histories.history.StrictJson.OmittedIfEmpty;
 import io.sunder.histories.verdict.GuaranteeResult.Gap;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,89 +18,67 @@ import tools.jackson.databind.node.ObjectNode;
 public final class GuaranteesJson {
     private GuaranteesJson() {}
 
-    /**
-     * Adds the fields {@code headline}, {@code allowed-by}, {@code waived}, {@code effective}, {@code faultless} and
-     * {@code guarantees} to an object.
-     */
-    public static void write(Guarantees guarantees, ObjectNode parent) {
-        parent.put("headline", guarantees.headline());
-        guarantees
-                .allowedBy()
-                .forEach(setting -> parent.withArrayProperty("allowed-by").add(setting));
-        guarantees
-                .waived()
-                .forEach(missing -> parent.withArrayProperty("waived").add(missing));
-        if (!guarantees.settings().equals(DurabilitySettings.NONE)) {
-            parent.set("effective", StrictJson.MAPPER.valueToTree(guarantees.settings()));
-        }
-        if (guarantees.faultless()) {
-            parent.put("faultless", true);
-        }
-        RecordCounts records = guarantees.records();
-        ObjectNode all = parent.putObject("guarantees");
-        for (GuaranteeResult result : guarantees.results()) {
-            ObjectNode node = all.putObject(result.guarantee().json())
-                    .put("status", result.status().json())
-                    .put("summary", result.summary());
+    private record Fields(
+            @JsonProperty(defaultValue = "\"\"") String headline,
+            @OmittedIfEmpty List<String> allowedBy,
+            @OmittedIfEmpty List<String> waived,
+            Optional<DurabilitySettings> effective,
+            @OmittedIfEmpty boolean faultless,
+            @JsonProperty(defaultValue = "{}") Map<String, ObjectNode> guarantees) {}
+
+    /** The fields of one guarantee. Durability also has those of its {@link RecordCounts}. */
+    private record Entry(
+            Status status, String summary, @OmittedIfEmpty List<Gap> notChecked) {}
+
+    /** Adds the {@link Fields} to an object. */
+    public static void write(Guarantees all, ObjectNode parent) {
+        Map<String, ObjectNode> entries = new LinkedHashMap<>();
+        for (GuaranteeResult result : all.results()) {
+            ObjectNode entry = tree(new Entry(result.status(), result.summary(), List.of()));
             if (result.guarantee() == Guarantee.DURABILITY) {
-                node.put("acknowledged", records.acknowledged())
-                        .put("lost", records.lost())
-                        .put("forbidden", records.forbidden())
-                        .put("lost-after-read", records.lostAfterRead())
-                        .put("undecided", records.undecided());
-                if (records.onlySent() > 0) {
-                    node.put("only-sent", records.onlySent());
-                }
+                entry.setAll(tree(all.records()));
             }
-            result.gaps()
-                    .forEach(gap -> node.withArrayProperty("not-checked")
-                            .addObject()
-                            .put("what", gap.what())
-                            .put("why", gap.why()));
+            // The gaps come last.
+            entries.put(
+                    result.guarantee().json(),
+                    entry.setAll(tree(new Entry(result.status(), result.summary(), result.gaps()))));
         }
+        Optional<DurabilitySettings> effective =
+                Optional.of(all.settings()).filter(settings -> !settings.equals(DurabilitySettings.NONE));
+        parent.setAll(
+                tree(new Fields(all.headline(), all.allowedBy(), all.waived(), effective, all.faultless(), entries)));
+    }
+
+    private static ObjectNode tree(Object value) {
+        return StrictJson.MAPPER.valueToTree(value);
     }
 
     /**
      * Reads the fields that {@link #write} adds. A guarantee that they lack is not checked.
      *
-     * @throws IllegalArgumentException if a status is unknown
-     * @throws io.sunder.histories.history.MalformedEventException if the effective settings are malformed
+     * @throws io.sunder.histories.history.MalformedEventException if a field is malformed
      */
     public static Guarantees read(JsonNode parent) {
+        Fields fields = StrictJson.read(parent, "result", Fields.class);
         List<GuaranteeResult> results = new ArrayList<>();
+        RecordCounts records = RecordCounts.NONE;
         for (Guarantee guarantee : Guarantee.values()) {
-            Optional<JsonNode> found = parent.path("guarantees").optional(guarantee.json());
-            found.ifPresent(node -> results.add(read(guarantee, node)));
+            JsonNode node = fields.guarantees.get(guarantee.json());
+            if (node != null) {
+                Entry entry = StrictJson.read(node, guarantee.json(), Entry.class);
+                results.add(new GuaranteeResult(guarantee, entry.status, entry.summary, entry.notChecked));
+                if (guarantee == Guarantee.DURABILITY) {
+                    records = StrictJson.read(node, guarantee.json(), RecordCounts.class);
+                }
+            }
         }
-        JsonNode counts = parent.path("guarantees").path(Guarantee.DURABILITY.json());
         return new Guarantees(
-                parent.path("headline").asString(""),
-                parent.path("allowed-by").valueStream().map(JsonNode::asString).toList(),
-                new RecordCounts(
-                        counts.path("acknowledged").asLong(0),
-                        counts.path("lost").asLong(0),
-                        counts.path("forbidden").asLong(0),
-                        counts.path("lost-after-read").asLong(0),
-                        counts.path("undecided").asLong(0),
-                        counts.path("only-sent").asLong(0)),
+                fields.headline,
+                fields.allowedBy,
+                records,
                 results,
-                StrictJson.list(parent, "waived", String.class),
-                StrictJson.field(parent, "effective", DurabilitySettings.class).orElse(DurabilitySettings.NONE),
-                parent.path("faultless").asBoolean(false));
-    }
-
-    private static GuaranteeResult read(Guarantee guarantee, JsonNode node) {
-        return new GuaranteeResult(
-                guarantee,
-                Status.valueOf(node.path("status")
-                        .asString("")
-                        .toUpperCase(Locale.ROOT)
-                        .replace('-', '_')),
-                node.path("summary").asString(""),
-                node.path("not-checked")
-                        .valueStream()
-                        .map(gap -> new Gap(
-                                gap.path("what").asString(""), gap.path("why").asString("")))
-                        .toList());
+                fields.waived,
+                fields.effective.orElse(DurabilitySettings.NONE),
+                fields.faultless);
     }
 }

@@ -1,5 +1,7 @@
 package io.sunder.histories.verdict;
 
+import io.sunder.histories.history.StrictJson.OmittedIfEmpty;
+
 /**
  * What became of the acknowledged records. A record of a transaction is acknowledged if its commit was.
  *
@@ -11,7 +13,12 @@ package io.sunder.histories.verdict;
  * @param onlySent those that were sent with {@code acks=0}, so that no broker has acknowledged them
  */
 public record RecordCounts(
-        long acknowledged, long lost, long forbidden, long lostAfterRead, long undecided, long onlySent) {
+        long acknowledged,
+        long lost,
+        long forbidden,
+        long lostAfterRead,
+        long undecided,
+        @OmittedIfEmpty long onlySent) {
     /** The counts of no records. */
     public static final RecordCounts NONE = new RecordCounts(0, 0, 0, 0, 0);
 
