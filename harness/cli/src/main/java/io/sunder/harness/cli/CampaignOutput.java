@@ -14,8 +14,8 @@ import io.sunder.harness.campaign.summary.FindingSummary;
 import io.sunder.harness.campaign.summary.GitHubNotes;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.NextCommands;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.io.console.Console;
@@ -228,8 +228,8 @@ public final class CampaignOutput implements ResultListener {
 
     /** Returns the exit code of a job that ends with these results, before its summary. */
     public static int exitCodeIfInterrupted(List<RunSummary> results) {
-        Stream<Item> rest = Stream.of(new Item.Untested("the job was interrupted"));
+        Stream<Criterion> rest = Stream.of(new Criterion.Untested("the job was interrupted"));
         return ExitCode.of(Decision.of(
-                Stream.concat(results.stream().map(RunSummary::item), rest).toList()));
+                Stream.concat(results.stream().map(RunSummary::criterion), rest).toList()));
     }
 }

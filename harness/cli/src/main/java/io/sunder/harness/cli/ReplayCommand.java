@@ -14,8 +14,8 @@ import io.sunder.harness.cli.option.RuntimeOptions;
 import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.cli.option.TrustOption;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.report.SimulationSummary;
@@ -217,22 +217,22 @@ final class ReplayCommand implements Callable<Integer> {
      * @param ofSchedule whether the replays have the recorded faults, in place of the scenario's steps and triggers
      */
     static Decision decide(SavedRun saved, Collection<Reproduction> reproductions, int times, boolean ofSchedule) {
-        List<Item> items = new ArrayList<>();
+        List<Criterion> criteria = new ArrayList<>();
         for (Reproduction reproduction : reproductions) {
             List<RunSummary> replays = reproduction.replays();
             boolean diverged = replays.stream().anyMatch(reproduction::hasDiverged);
-            replays.forEach(replay -> items.add(
+            replays.forEach(replay -> criteria.add(
                     diverged && replay.hasVerdict()
-                            ? new Item.Untested("a replay has diverged")
-                            : replay.item(ExpectedVerdict.VALID)));
+                            ? new Criterion.Untested("a replay has diverged")
+                            : replay.criterion(ExpectedVerdict.VALID)));
             if (replays.size() < times) {
-                items.add(new Item.Untested("not all replays took place"));
+                criteria.add(new Criterion.Untested("not all replays took place"));
             }
         }
         if (saved.omitsRequiredFault() || (ofSchedule && saved.leftStepsUndone())) {
-            items.add(new Item.Untested("the original run did not inject all faults"));
+            criteria.add(new Criterion.Untested("the original run did not inject all faults"));
         }
-        return Decision.of(items);
+        return Decision.of(criteria);
     }
 
     /** The arguments that {@code replay} and {@code shrink} share. */

@@ -32,7 +32,7 @@ final class ReplayOutput {
                 .ifPresent(
                         comparison -> summary.add(Rank.ESSENTIAL, "replayed", String.join("; ", comparison.lines())));
         reproduction.replays().stream()
-                .filter(replay -> replay.item(ExpectedVerdict.VALID).result() == decision.result()
+                .filter(replay -> replay.criterion(ExpectedVerdict.VALID).result() == decision.result()
                         && !replay.message().isEmpty())
                 .findFirst()
                 .ifPresent(replay -> summary.add(

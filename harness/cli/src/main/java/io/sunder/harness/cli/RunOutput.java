@@ -4,7 +4,7 @@ import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.StandardOutput;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.decision.RunCriterion;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.TerminalSummary;
@@ -67,12 +67,12 @@ public final class RunOutput {
     }
 
     /** Adds which violations are known, or resemble a known bug. {@code known} has been applied to the run. */
-    RunOutput comparing(RunItem run, String scenario, Baseline known) {
+    RunOutput comparing(RunCriterion run, String scenario, Baseline known) {
         Set<String> tickets = new TreeSet<>();
         List<Signature> unaccepted = new ArrayList<>();
-        for (RunItem.Finding finding : run.findings()) {
+        for (RunCriterion.Finding finding : run.findings()) {
             finding.group().ticket().ifPresent(tickets::add);
-            if (!finding.standing().isAccepted()) {
+            if (!finding.status().isAccepted()) {
                 unaccepted.add(finding.group().signature());
             }
         }

@@ -18,8 +18,8 @@ import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Colour;
@@ -159,15 +159,16 @@ final class ShrinkCommand implements Callable<Integer> {
                         ? Optional.of(
                                 "the simulated result is not confirmed; with --runtime and --fresh, the search stays on real nodes")
                         : Optional.empty());
-        List<Item> items = new ArrayList<>(others.stream().map(RunSummary::item).toList());
-        items.add(unfinished
-                .<Item>map(Item.Untested::new)
-                .orElse(new Item.Check(
+        List<Criterion> criteria =
+                new ArrayList<>(others.stream().map(RunSummary::criterion).toList());
+        criteria.add(unfinished
+                .<Criterion>map(Criterion.Untested::new)
+                .orElse(new Criterion.Check(
                         "the smallest scenario that was found for "
                                 + report.task().anomaly().json(),
                         1,
                         0)));
-        Decision decision = Decision.of(items);
+        Decision decision = Decision.of(criteria);
         TerminalSummary summary = switch (decision.result()) {
             case PASSED -> new TerminalSummary(Colour.GREEN, "SHRUNK", decision.sentence());
             case PENDING, UNKNOWN ->

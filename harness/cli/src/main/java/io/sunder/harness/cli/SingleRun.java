@@ -12,7 +12,7 @@ import io.sunder.harness.cli.option.OptionGroup;
 import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.decision.RunCriterion;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
@@ -167,7 +167,8 @@ final class SingleRun {
             });
             RunResult result = new ScenarioRunner(settings, console, stop, Clock.system(), reporter)
                     .keepingData(own.keepData)
-                    .requiring(diagnosed -> options.withSkipped(List.of(item(settings.scenario(), diagnosed, known))))
+                    .requiring(
+                            diagnosed -> options.withSkipped(List.of(criterion(settings.scenario(), diagnosed, known))))
                     .execute(Instant.now());
             RunOutput.printSequel(console, result.directory(), result.verdict());
             return shutdown.exitCode();
@@ -183,11 +184,11 @@ final class SingleRun {
         }
     }
 
-    /** Returns the item of the run, in which the baseline has marked the known violations. */
-    private static RunItem item(Scenario tested, RunResult result, Baseline known) {
+    /** Returns the criterion of the run, in which the baseline has marked the known violations. */
+    private static RunCriterion criterion(Scenario tested, RunResult result, Baseline known) {
         List<ViolationGroup> violations = known.classify(
                 result.violations(), tested.name(), result.verdict().provenance());
-        return RunItem.of(result.verdict(), tested.expected(), violations);
+        return RunCriterion.of(result.verdict(), tested.expected(), violations);
     }
 
     private void printVerdict(
@@ -200,7 +201,7 @@ final class SingleRun {
             FindingSummary.of(List.of(listed.against(known)), known).lines().forEach(console::detail);
         }
         output.expecting(tested.expected())
-                .comparing(item(tested, result, known), tested.name(), known)
+                .comparing(criterion(tested, result, known), tested.name(), known)
                 .printVerdict();
     }
 

@@ -100,7 +100,7 @@ final class UpCommand implements Callable<Integer> {
             });
             RunResult result = new ScenarioRunner(settings, plain, stop, Clock.system(), reporter)
                     .with(listener.clients())
-                    .requiring(diagnosed -> options.withSkipped(listener.items(diagnosed.verdict())))
+                    .requiring(diagnosed -> options.withSkipped(listener.criteria(diagnosed.verdict())))
                     .execute(Instant.now(), listener);
             RunOutput.printSequel(console, result.directory(), result.verdict());
             return shutdown.exitCode();

@@ -1,6 +1,6 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.report.RunReporter;
@@ -26,7 +26,7 @@ final class ClassCluster implements AutoCloseable {
     private final Semaphore turn = new Semaphore(1);
     private final ReusableCluster cluster;
     private volatile Optional<TestRun> current = Optional.empty();
-    private final List<Item> clientWrites = new CopyOnWriteArrayList<>();
+    private final List<Criterion> clientWrites = new CopyOnWriteArrayList<>();
 
     /** Starts the cluster, and creates its topics. */
     ClassCluster(SunderTest annotation, RunSettings settings) throws InterruptedException {
@@ -89,13 +89,14 @@ final class ClassCluster implements AutoCloseable {
     }
 
     /** Notes whether the clients of a test that has passed have written. */
-    void add(Item writesOfTest) {
+    void add(Criterion writesOfTest) {
         clientWrites.add(writesOfTest);
     }
 
     /** Fails if the clients of no test have written. A single test need not, since the topics may be another's. */
     void requireClientWrites() {
-        if (!clientWrites.isEmpty() && clientWrites.stream().noneMatch(item -> item.result() == Result.PASSED)) {
+        if (!clientWrites.isEmpty()
+                && clientWrites.stream().noneMatch(criterion -> criterion.result() == Result.PASSED)) {
             Failures.requirePassed(clientWrites, _ -> List.of());
         }
     }

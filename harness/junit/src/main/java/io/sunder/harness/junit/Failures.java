@@ -1,9 +1,9 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
-import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.decision.RunCriterion;
 import io.sunder.histories.verdict.Printable;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,20 +16,20 @@ final class Failures {
     private Failures() {}
 
     /**
-     * Decides the items, and returns the decision if they pass.
+     * Decides the criteria, and returns the decision if they pass.
      *
-     * @param details returns the lines of the message that follow the first line and the reasons of the other items
+     * @param details returns the lines of the message that follow the first line and the reasons of the other criteria
      * @throws AssertionFailedError if they do not pass
      */
-    static Decision requirePassed(List<Item> items, Function<Decision, List<String>> details) {
-        Decision decision = Decision.of(items);
+    static Decision requirePassed(List<Criterion> criteria, Function<Decision, List<String>> details) {
+        Decision decision = Decision.of(criteria);
         if (decision.result() == Result.PASSED) {
             return decision;
         }
         List<String> lines = new ArrayList<>(List.of(decision.firstLine()));
-        items.stream()
-                .filter(item -> item.result() != Result.PASSED && !(item instanceof RunItem))
-                .map(Item::reason)
+        criteria.stream()
+                .filter(criterion -> criterion.result() != Result.PASSED && !(criterion instanceof RunCriterion))
+                .map(Criterion::reason)
                 .filter(reason -> !reason.equals(decision.sentence()))
                 .forEach(lines::add);
         lines.addAll(details.apply(decision));

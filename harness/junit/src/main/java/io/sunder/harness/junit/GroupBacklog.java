@@ -1,6 +1,6 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.workloads.application.TopicLogs;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ record GroupBacklog(
         TopicLogs logs, TestTopics.Start start, SortedMap<String, Set<TopicPartition>> groups, boolean named) {
 
     /** Returns why a result may still be repeated; empty once every group has committed all that it consumes. */
-    Optional<Item> between(String input, String output) {
+    Optional<Criterion> between(String input, String output) {
         boolean consumed = false;
         for (Map.Entry<String, Set<TopicPartition>> members : groups.entrySet()) {
             String group = members.getKey();
@@ -44,13 +44,13 @@ record GroupBacklog(
         }
         return consumed
                 ? Optional.empty()
-                : Optional.of(new Item.Untested(
+                : Optional.of(new Criterion.Untested(
                         "no group has committed an offset of " + input + ", so results may still be repeated"));
     }
 
-    private Optional<Item> unfinished(String group, String state) {
-        return Optional.of(new Item.Untested("the group " + group + " " + state + ", so it may still repeat results"
-                + (named ? "" : "; consumedBy(..) can exclude it")));
+    private Optional<Criterion> unfinished(String group, String state) {
+        return Optional.of(new Criterion.Untested("the group " + group + " " + state
+                + ", so it may still repeat results" + (named ? "" : "; consumedBy(..) can exclude it")));
     }
 
     /** Returns whether a topic has records beyond the committed offsets, or an open transaction that may hide some. */

@@ -1,7 +1,7 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.decision.Item;
-import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.decision.Criterion;
+import io.sunder.harness.decision.RunCriterion;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.verdict.Verdict;
@@ -34,8 +34,8 @@ public final class History {
         return result.clues();
     }
 
-    Item item(ExpectedVerdict expected) {
-        return RunItem.of(result.verdict(), expected, result.violations());
+    Criterion criterion(ExpectedVerdict expected) {
+        return RunCriterion.of(result.verdict(), expected, result.violations());
     }
 
     /** Records the outcome that the automatic check is to expect. */

@@ -1,7 +1,7 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.history.Guarantee;
@@ -52,16 +52,16 @@ public final class HistoryAssert {
 
     private HistoryAssert hasOutcome(Outcome outcome) {
         ExpectedVerdict expected = new ExpectedVerdict(outcome.json(), Set.of());
-        require(List.of(actual.item(expected)));
+        require(List.of(actual.criterion(expected)));
         actual.outcomeAsserted(expected);
         return this;
     }
 
     /**
-     * Returns an item that passes if the test's own clients have written. The verdict does not show that, because
+     * Returns a criterion that passes if the test's own clients have written. The verdict does not show that, because
      * Sunder's workload alone can make a run valid.
      */
-    Item clientWrites() {
+    Criterion clientWrites() {
         // The verdict decides on writes that it could not check, so a test can expect or waive that.
         boolean decided = !verdict().guarantees().waived().isEmpty()
                 || verdict().unknown().stream()
@@ -70,8 +70,8 @@ public final class HistoryAssert {
                 .anyMatch(own ->
                         own.hasCheckedWrites() || (decided && !own.unchecked().isEmpty()));
         return wrote
-                ? new Item.Check("your clients have written", 1, 0)
-                : new Item.Untested(
+                ? new Criterion.Check("your clients have written", 1, 0)
+                : new Criterion.Untested(
                         "the test has clientTopics, but no acknowledged write of your clients was checked; connect them to cluster.bootstrapServers()");
     }
 
@@ -91,14 +91,14 @@ public final class HistoryAssert {
     public HistoryAssert upholds(Guarantee guarantee) {
         GuaranteeResult result = verdict().guarantees().of(guarantee);
         String expected = "expected " + guarantee.json() + " to hold, but ";
-        List<Item> items = new ArrayList<>(List.of(new Item.Check(
+        List<Criterion> criteria = new ArrayList<>(List.of(new Criterion.Check(
                 expected + "it is " + result.status().json(),
                 result.status() == Status.HELD ? 1 : 0,
                 result.isBroken() ? 1 : 0)));
         if (!result.gaps().isEmpty() || !verdict().unknown().isEmpty()) {
-            items.add(new Item.Untested(expected + "the run was inconclusive"));
+            criteria.add(new Criterion.Untested(expected + "the run was inconclusive"));
         }
-        require(items, guarantee);
+        require(criteria, guarantee);
         return this;
     }
 
@@ -107,14 +107,14 @@ public final class HistoryAssert {
         GuaranteeResult result = verdict().guarantees().of(guarantee);
         String reason = "expected " + guarantee.json() + " to be broken, but it is "
                 + result.status().json();
-        require(List.of(new Item.Check(reason, 1, result.isBroken() ? 0 : 1)), guarantee);
+        require(List.of(new Criterion.Check(reason, 1, result.isBroken() ? 0 : 1)), guarantee);
         return this;
     }
 
     /** Verifies that at least one anomaly of this kind was found, whether it is a violation or allowed. */
     public HistoryAssert has(AnomalyKind kind) {
         boolean found = verdict().count(kind) > 0 || !verdict().breaches(kind).isEmpty();
-        require(List.of(new Item.Check("expected " + kind.json() + ", but there is none", 1, found ? 0 : 1)));
+        require(List.of(new Criterion.Check("expected " + kind.json() + ", but there is none", 1, found ? 0 : 1)));
         return this;
     }
 
@@ -122,9 +122,9 @@ public final class HistoryAssert {
         return actual.verdict();
     }
 
-    /** Decides items, and fails unless they pass. The message describes the named guarantees even if they held. */
-    Decision require(List<Item> items, Guarantee... named) {
-        return Failures.requirePassed(items, decision -> details(decision, List.of(named)));
+    /** Decides criteria, and fails unless they pass. The message describes the named guarantees even if they held. */
+    Decision require(List<Criterion> criteria, Guarantee... named) {
+        return Failures.requirePassed(criteria, decision -> details(decision, List.of(named)));
     }
 
     private List<String> details(Decision decision, List<Guarantee> named) {

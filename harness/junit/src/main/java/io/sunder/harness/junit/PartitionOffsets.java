@@ -1,6 +1,6 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Criterion;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
@@ -26,7 +26,7 @@ record PartitionOffsets(
     }
 
     /** Returns why a read would miss some of the records; empty if it would not. */
-    Optional<Item> unreadable() {
+    Optional<Criterion> unreadable() {
         if (logStartOffset > firstOffset) {
             return untested(firstOffset, logStartOffset, "were deleted, so they cannot be compared");
         } else if (lastStableOffset < highWatermark) {
@@ -37,7 +37,7 @@ record PartitionOffsets(
         return Optional.empty();
     }
 
-    private Optional<Item> untested(long from, long to, String why) {
-        return Optional.of(new Item.Untested("offsets " + from + "-" + (to - 1) + " of " + partition + " " + why));
+    private Optional<Criterion> untested(long from, long to, String why) {
+        return Optional.of(new Criterion.Untested("offsets " + from + "-" + (to - 1) + " of " + partition + " " + why));
     }
 }

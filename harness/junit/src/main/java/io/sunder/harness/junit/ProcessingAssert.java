@@ -1,6 +1,6 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.run.observe.Observer;
 import java.time.Duration;
@@ -107,11 +107,11 @@ public final class ProcessingAssert {
         }
     }
 
-    /** Returns an item that does not pass if the assertion was never completed. */
-    Optional<Item> unfinished() {
+    /** Returns a criterion that does not pass if the assertion was never completed. */
+    Optional<Criterion> unfinished() {
         return compared
                 ? Optional.empty()
-                : Optional.of(new Item.Untested(
+                : Optional.of(new Criterion.Untested(
                         "everyRecordOf(\"" + input + "\") lacks reaches(..) or reachesExactlyOnce(..)"));
     }
 
@@ -124,7 +124,7 @@ public final class ProcessingAssert {
     private ProcessingState read(
             TestTopics topics, String output, boolean exactlyOnce, Map<TopicPartition, PartitionOffsets> first) {
         Observer observer = run.live().observer();
-        List<Item> incomplete = new ArrayList<>();
+        List<Criterion> incomplete = new ArrayList<>();
         try {
             for (PartitionOffsets now : topics.offsets(input, observer::logEndOffsets)) {
                 now.upTo(first.computeIfAbsent(now.partition(), any -> now))
@@ -143,7 +143,7 @@ public final class ProcessingAssert {
             ResultCounts none = new ResultCounts(input, List.of(), inputId, output, List.of(), resultId);
             return new ProcessingState(
                     none,
-                    List.of(new Item.Untested(input + " and " + output + " cannot be read: " + e.getMessage())),
+                    List.of(new Criterion.Untested(input + " and " + output + " cannot be read: " + e.getMessage())),
                     false);
         }
     }

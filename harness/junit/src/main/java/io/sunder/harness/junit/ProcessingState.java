@@ -1,6 +1,6 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Result;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.opentest4j.AssertionFailedError;
  *
  * @param incomplete the reasons why the counts may lack records, or may still change
  */
-record ProcessingState(ResultCounts counts, List<Item> incomplete, boolean exactlyOnce) {
+record ProcessingState(ResultCounts counts, List<Criterion> incomplete, boolean exactlyOnce) {
 
     /** Returns whether waiting would change nothing: all inputs are known, and each has a result. */
     boolean isFinal() {
@@ -24,19 +24,19 @@ record ProcessingState(ResultCounts counts, List<Item> incomplete, boolean exact
         return isFinal() ? "all have" : (incomplete.isEmpty() ? counts.missing() : incomplete.get(0)).reason();
     }
 
-    List<Item> items() {
-        List<Item> items = new ArrayList<>(incomplete);
-        items.add(counts.missing());
+    List<Criterion> criteria() {
+        List<Criterion> criteria = new ArrayList<>(incomplete);
+        criteria.add(counts.missing());
         if (exactlyOnce) {
-            items.add(counts.duplicates());
+            criteria.add(counts.duplicates());
         }
-        return items;
+        return criteria;
     }
 
-    /** Throws an {@link AssertionFailedError} unless the items pass. Its message includes the notes. */
+    /** Throws an {@link AssertionFailedError} unless the criteria pass. Its message includes the notes. */
     void requirePassed(List<String> notes) {
         Failures.requirePassed(
-                items(),
+                criteria(),
                 decision -> Stream.concat(counts.examples(exactlyOnce).stream(), notes.stream())
                         .toList());
     }

@@ -1,6 +1,6 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Criterion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,22 +22,22 @@ record ResultCounts(
     private static final int MAX_EXAMPLES = 3;
 
     /** Returns the comparison of the inputs with their results. Without any input, it has not passed. */
-    Item missing() {
+    Criterion missing() {
         if (inputs.isEmpty()) {
-            return new Item.Untested("no record that was written to " + input + " during this test was found");
+            return new Criterion.Untested("no record that was written to " + input + " during this test was found");
         }
         requireDistinctIds();
         int missing = withoutResult().size();
-        return new Item.Check(
+        return new Criterion.Check(
                 missing + " of " + inputs.size() + " records of " + input + " have no result in " + output,
                 inputs.size(),
                 missing);
     }
 
     /** Returns the search for results beyond the first of each input. */
-    Item duplicates() {
+    Criterion duplicates() {
         int repeated = repeated().size();
-        return new Item.Check(
+        return new Criterion.Check(
                 repeated + " of " + results.size() + " records of " + output + " repeat an earlier result",
                 results.size(),
                 repeated);

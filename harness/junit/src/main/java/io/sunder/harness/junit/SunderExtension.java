@@ -1,7 +1,7 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.histories.verdict.Printable;
@@ -238,13 +238,13 @@ final class SunderExtension
             }
             History history = run.finish();
             HistoryAssert check = new HistoryAssert(history);
-            List<Item> items = new ArrayList<>(run.unfinishedAssertions());
-            items.add(history.item(run.expected()));
+            List<Criterion> criteria = new ArrayList<>(run.unfinishedAssertions());
+            criteria.add(history.criterion(run.expected()));
             if (annotation(context).clientTopics().length > 0) {
-                Item writes = check.clientWrites();
-                shared(context).ifPresentOrElse(cluster -> cluster.add(writes), () -> items.add(writes));
+                Criterion writes = check.clientWrites();
+                shared(context).ifPresentOrElse(cluster -> cluster.add(writes), () -> criteria.add(writes));
             }
-            publish(check.require(items), history.verdict(), context);
+            publish(check.require(criteria), history.verdict(), context);
             run.directory().ifPresent(passed -> passed.delete());
         } finally {
             shared(context).ifPresent(cluster -> cluster.end(found.get()));

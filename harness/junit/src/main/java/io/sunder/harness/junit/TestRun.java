@@ -2,7 +2,7 @@ package io.sunder.harness.junit;
 
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClientAccess;
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.report.RunReporter;
@@ -247,8 +247,8 @@ final class TestRun implements RunListener, AutoCloseable {
         assertions.add(assertion);
     }
 
-    /** Returns an item for each assertion that the test has begun but not completed. */
-    List<Item> unfinishedAssertions() {
+    /** Returns a criterion for each assertion that the test has begun but not completed. */
+    List<Criterion> unfinishedAssertions() {
         return assertions.stream()
                 .flatMap(assertion -> assertion.unfinished().stream())
                 .toList();

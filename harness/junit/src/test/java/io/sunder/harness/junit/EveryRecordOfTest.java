@@ -3,8 +3,8 @@ package io.sunder.harness.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
 import io.sunder.workloads.application.TopicLogs;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The items of {@code everyRecordOf}. */
+/** The criteria of {@code everyRecordOf}. */
 class EveryRecordOfTest {
     private static final TopicPartition IN = new TopicPartition("in", 0);
 
@@ -65,7 +65,7 @@ class EveryRecordOfTest {
             String inputs, String results, boolean exactlyOnce, Result result, boolean isFinal) {
         ProcessingState processing = new ProcessingState(counts(inputs, results), List.of(), exactlyOnce);
 
-        assertThat(Decision.of(processing.items()).result()).isEqualTo(result);
+        assertThat(Decision.of(processing.criteria()).result()).isEqualTo(result);
         assertThat(processing.isFinal()).isEqualTo(isFinal);
     }
 
@@ -84,7 +84,7 @@ class EveryRecordOfTest {
         ProcessingState processing = new ProcessingState(
                 counts("a", "a"), offsets.unreadable().stream().toList(), false);
 
-        assertThat(Decision.of(processing.items()).result()).as(state).isEqualTo(result);
+        assertThat(Decision.of(processing.criteria()).result()).as(state).isEqualTo(result);
         assertThat(processing.isFinal()).isEqualTo(result == Result.PASSED);
     }
 
@@ -140,7 +140,8 @@ class EveryRecordOfTest {
         TreeMap<String, Set<TopicPartition>> assigned = new TreeMap<>();
         Stream.of(groups.split(" ", -1)).forEach(group -> assigned.put(group, Set.of()));
 
-        Optional<Item> backlog = new GroupBacklog(new Stages(committed, open), TestTopics.Start.EMPTY, assigned, true)
+        Optional<Criterion> backlog = new GroupBacklog(
+                        new Stages(committed, open), TestTopics.Start.EMPTY, assigned, true)
                 .between("in", "out");
 
         assertThat(backlog.isPresent()).isEqualTo(waits);

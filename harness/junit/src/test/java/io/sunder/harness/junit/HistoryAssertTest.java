@@ -135,7 +135,7 @@ class HistoryAssertTest {
             String name, String verdict, AnomalyKind kind, Result result) {
         ExpectedVerdict expected = new ExpectedVerdict(verdict, kind == null ? Set.of() : Set.of(kind));
 
-        assertEquals(result, history(name).item(expected).result());
+        assertEquals(result, history(name).criterion(expected).result());
     }
 
     @Test

@@ -40,15 +40,15 @@ public record Decision(Result result, String label, String sentence, boolean dam
 
     /** Decides on a checked history, for which nothing is expected or known. */
     public static Decision of(Verdict verdict) {
-        return of(List.of(RunItem.of(verdict)));
+        return of(List.of(RunCriterion.of(verdict)));
     }
 
     /**
-     * Decides a job. It passes if it has an item, and all items pass. Otherwise the first of the worst items decides.
+     * Decides a job. It passes if it has a criterion, and all of them pass. Otherwise the first of the worst decides.
      */
-    public static Decision of(List<? extends Item> items) {
-        Decision decision = decide(items);
-        List<Guarantees> tested = runs(items).map(RunItem::guarantees).toList();
+    public static Decision of(List<? extends Criterion> criteria) {
+        Decision decision = decide(criteria);
+        List<Guarantees> tested = runs(criteria).map(RunCriterion::guarantees).toList();
         List<String> clauses = new ArrayList<>();
         if (tested.stream().anyMatch(run -> !run.waived().isEmpty())) {
             clauses.add(Guarantees.WAIVED);
@@ -61,10 +61,10 @@ public record Decision(Result result, String label, String sentence, boolean dam
         return new Decision(decision.result, decision.label, String.join("; ", clauses), decision.damaged);
     }
 
-    private static Decision decide(List<? extends Item> items) {
-        Item worst = items.isEmpty() ? new Item.Untested("nothing was tested") : worst(items);
+    private static Decision decide(List<? extends Criterion> criteria) {
+        Criterion worst = criteria.isEmpty() ? new Criterion.Untested("nothing was tested") : worst(criteria);
         Result result = worst.result();
-        List<RunItem> runs = runs(items).toList();
+        List<RunCriterion> runs = runs(criteria).toList();
         boolean damaged = runs.stream()
                 .anyMatch(run -> run.outcome() == Outcome.INVALID
                         || run.lost() > 0
@@ -73,69 +73,72 @@ public record Decision(Result result, String label, String sentence, boolean dam
             return new Decision(result, label(runs.get(0)), runs.get(0).reason(), damaged);
         }
         if (result != Result.PASSED) {
-            long others =
-                    runs.stream().filter(run -> run.result() == result).count() - (worst instanceof Item.Check ? 0 : 1);
+            long others = runs.stream().filter(run -> run.result() == result).count()
+                    - (worst instanceof Criterion.Check ? 0 : 1);
             String more =
                     result == Result.FAILED && others > 0 ? " (and " + counted(others, "more run") + " failed)" : "";
             return new Decision(
                     result, result.name(), StringUtils.abbreviate(worst.reason(), MAX_SENTENCE_LENGTH) + more, damaged);
         }
-        return passed(items, runs, damaged);
+        return passed(criteria, runs, damaged);
     }
 
     /**
-     * Returns the first item with the worst result. A regression comes before other failures, and a pending loss after
-     * them.
+     * Returns the first criterion with the worst result. A regression comes before other failures, and a pending loss
+     * after them.
      */
-    static Item worst(List<? extends Item> items) {
+    static Criterion worst(List<? extends Criterion> criteria) {
         return Collections.max(
-                items,
-                Comparator.comparing(Item::result)
+                criteria,
+                Comparator.comparing(Criterion::result)
                         .thenComparing(Decision::isRegression)
-                        .thenComparing(item -> !(item instanceof RunItem run && run.awaitsReference())));
+                        .thenComparing(criterion -> !(criterion instanceof RunCriterion run && run.awaitsReference())));
     }
 
-    private static boolean isRegression(Item item) {
-        return item instanceof RunItem run
+    private static boolean isRegression(Criterion criterion) {
+        return criterion instanceof RunCriterion run
                 && run.findings().stream().anyMatch(found -> found.regression().isPresent());
     }
 
-    private static Stream<RunItem> runs(List<? extends Item> items) {
-        return items.stream()
-                .flatMap(item -> item instanceof Item.Sample sample ? sample.episodes().stream() : Stream.of(item))
-                .filter(RunItem.class::isInstance)
-                .map(RunItem.class::cast);
+    private static Stream<RunCriterion> runs(List<? extends Criterion> criteria) {
+        return criteria.stream()
+                .flatMap(criterion -> criterion instanceof Criterion.Sample sample
+                        ? sample.episodes().stream()
+                        : Stream.of(criterion))
+                .filter(RunCriterion.class::isInstance)
+                .map(RunCriterion.class::cast);
     }
 
-    private static String label(RunItem run) {
+    private static String label(RunCriterion run) {
         if (run.result() == Result.PASSED && (run.lost() > 0 || run.outcome() != Outcome.VALID)) {
             return acceptance(run).name();
         }
         return run.isPlainVerdict() ? run.outcome().name() : run.result().name();
     }
 
-    private static Acceptance acceptance(RunItem run) {
-        List<Standing> standings = run.findings().stream()
+    private static Acceptance acceptance(RunCriterion run) {
+        List<FindingStatus> statuses = run.findings().stream()
                 .filter(finding -> run.lost() == 0 || finding.isLoss() || run.hasLossWithinAnother())
-                .map(RunItem.Finding::standing)
+                .map(RunCriterion.Finding::status)
                 .toList();
-        if (standings.stream().anyMatch(Standing::isKnown)) {
+        if (statuses.stream().anyMatch(FindingStatus::isKnown)) {
             return Acceptance.KNOWN;
         }
-        return !standings.isEmpty() || run.expected().outcome() != Outcome.VALID
+        return !statuses.isEmpty() || run.expected().outcome() != Outcome.VALID
                 ? Acceptance.EXPECTED
                 : Acceptance.ALLOWED;
     }
 
-    private static Decision passed(List<? extends Item> items, List<RunItem> runs, boolean damaged) {
-        Optional<Item.Sample> sample = items.stream()
-                .filter(Item.Sample.class::isInstance)
-                .map(Item.Sample.class::cast)
+    private static Decision passed(List<? extends Criterion> criteria, List<RunCriterion> runs, boolean damaged) {
+        Optional<Criterion.Sample> sample = criteria.stream()
+                .filter(Criterion.Sample.class::isInstance)
+                .map(Criterion.Sample.class::cast)
                 .findFirst();
         String all =
                 sample.map(drawn -> counted(drawn.episodes().size(), "episode")).orElse(counted(runs.size(), "run"));
-        List<RunItem> losing = runs.stream().filter(run -> run.lost() > 0).toList();
-        long presumed = runs.stream().filter(run -> run.has(Standing.PRESUMED)).count();
+        List<RunCriterion> losing = runs.stream().filter(run -> run.lost() > 0).toList();
+        long presumed =
+                runs.stream().filter(run -> run.has(FindingStatus.PRESUMED)).count();
         String presumption =
                 presumed == 0 ? "" : " (the findings of " + counted(presumed, "run") + " are only presumed to be old)";
         if (!losing.isEmpty()) {
@@ -154,11 +157,11 @@ public record Decision(Result result, String label, String sentence, boolean dam
                     true);
         }
         String tested = sample.map(drawn -> drawn.judged() + " of " + all).orElse(all);
-        long known = runs.stream().filter(run -> run.has(Standing.KNOWN)).count();
+        long known = runs.stream().filter(run -> run.has(FindingStatus.KNOWN)).count();
         String ofKnown = known == 0 ? "" : "; " + known + " had known findings";
-        String sentence = items.stream()
-                .filter(Item.Check.class::isInstance)
-                .map(Item::reason)
+        String sentence = criteria.stream()
+                .filter(Criterion.Check.class::isInstance)
+                .map(Criterion::reason)
                 .findFirst()
                 .orElse((runs.stream().anyMatch(run -> run.outcome() == Outcome.INVALID)
                                 ? "no new violation in "

@@ -3,7 +3,7 @@ package io.sunder.harness.decision;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.yaml.YamlValue;
 
-/** The result of an {@link Item} or of a whole job, in ascending severity. It determines the exit code. */
+/** The result of a {@link Criterion} or of a whole job, in ascending severity. It determines the exit code. */
 public enum Result {
     /** All that was asked for was tested, and held. */
     PASSED,

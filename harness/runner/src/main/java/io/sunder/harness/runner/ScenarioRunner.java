@@ -1,9 +1,9 @@
 package io.sunder.harness.runner;
 
 import io.sunder.harness.cluster.evidence.NodeData;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
-import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.decision.RunCriterion;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.ScenarioRun;
@@ -51,7 +51,7 @@ public final class ScenarioRunner {
     private final ResultListener results;
     private boolean keepData;
     private Optional<ExternalClients> externalClients = Optional.empty();
-    private Function<RunResult, List<? extends Item>> criteria;
+    private Function<RunResult, List<? extends Criterion>> criteria;
 
     /**
      * Creates a runner that prints the progress to {@code console}, and ends the run early if {@code stop} is
@@ -66,7 +66,7 @@ public final class ScenarioRunner {
         this.clock = clock;
         this.results = results;
         this.criteria = result ->
-                List.of(RunItem.of(result.verdict(), settings.scenario().expected(), result.violations()));
+                List.of(RunCriterion.of(result.verdict(), settings.scenario().expected(), result.violations()));
     }
 
     /** Sets whether the nodes' partition logs are kept regardless of size. By default, large logs are only dumped. */
@@ -82,8 +82,8 @@ public final class ScenarioRunner {
     }
 
     /** Sets what is asked of the run. By default, that is the verdict which its scenario expects. */
-    public ScenarioRunner requiring(Function<RunResult, List<? extends Item>> items) {
-        criteria = items;
+    public ScenarioRunner requiring(Function<RunResult, List<? extends Criterion>> criteria) {
+        criteria = criteria;
         return this;
     }
 

@@ -33,25 +33,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class DecisionTest {
-    private static final RunItem VALID = run("valid", "", 0);
-    private static final RunItem NEW_LOSS = run("invalid", "lost-write=NEW", 416);
-    private static final RunItem KNOWN_LOSS = run("invalid", "lost-write=KNOWN", 6);
-    private static final RunItem ALLOWED_LOSS = run("valid", "", 858);
-    private static final RunItem NO_VERDICT = run("unknown", "", 0);
-    private static final Item CRASHED = new Item.HarnessError("a seed 2 could not be run");
+    private static final RunCriterion VALID = run("valid", "", 0);
+    private static final RunCriterion NEW_LOSS = run("invalid", "lost-write=NEW", 416);
+    private static final RunCriterion KNOWN_LOSS = run("invalid", "lost-write=KNOWN", 6);
+    private static final RunCriterion ALLOWED_LOSS = run("valid", "", 858);
+    private static final RunCriterion NO_VERDICT = run("unknown", "", 0);
+    private static final Criterion CRASHED = new Criterion.HarnessError("a seed 2 could not be run");
 
-    private static RunItem run(String outcome, String findings, long lost) {
+    private static RunCriterion run(String outcome, String findings, long lost) {
         return run(Optional.of("a seed 1"), outcome, "valid", findings, false, lost);
     }
 
     /** The findings have the form {@code lost-write=NEW duplicate=KNOWN}. */
-    private static RunItem run(
+    private static RunCriterion run(
             Optional<String> name, String outcome, String expect, String findings, boolean gap, long lost) {
-        List<RunItem.Finding> parsed = Stream.of(findings.split(" ", -1))
+        List<RunCriterion.Finding> parsed = Stream.of(findings.split(" ", -1))
                 .filter(finding -> !finding.isEmpty())
                 .map(finding -> finding.split("=", -1))
-                .map(parts -> new RunItem.Finding(
-                        group(parts[0], "orders-0", false), Standing.valueOf(parts[1]), Optional.empty()))
+                .map(parts -> new RunCriterion.Finding(
+                        group(parts[0], "orders-0", false), FindingStatus.valueOf(parts[1]), Optional.empty()))
                 .toList();
         Guarantees guarantees = new Guarantees(
                 "the headline",
@@ -60,7 +60,7 @@ class DecisionTest {
                 List.of(),
                 List.of(),
                 DurabilitySettings.NONE);
-        return new RunItem(
+        return new RunCriterion(
                 name,
                 expected(outcome).outcome(),
                 expected(expect),
@@ -71,8 +71,8 @@ class DecisionTest {
 
     @Test
     void theFirstLineOfAPassSaysThatItsRunsHadNoFault() {
-        RunItem valid = run("valid", "", 0);
-        RunItem faultless = new RunItem(
+        RunCriterion valid = run("valid", "", 0);
+        RunCriterion faultless = new RunCriterion(
                 valid.name(),
                 valid.outcome(),
                 valid.expected(),
@@ -102,7 +102,7 @@ class DecisionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            # expect    | in the baseline | recognized | the reference's answer | standing
+            # expect    | in the baseline | recognized | the reference's answer | status
             valid       | false | false |              | NEW
             valid       | false | true  |              | NEW
             valid       | true  | false |              | KNOWN
@@ -121,12 +121,12 @@ class DecisionTest {
             valid       | true  | true  | PRESUMED     | PRESUMED
             """)
     void theStandingOfALoss(
-            String expect, boolean listed, boolean recognized, @Nullable ReferenceAnswer answer, Standing standing) {
+            String expect, boolean listed, boolean recognized, @Nullable ReferenceAnswer answer, FindingStatus status) {
         ViolationGroup loss = group("lost-write", "orders-0", recognized)
                 .withTicket(Optional.of("T-1").filter(any -> listed));
 
-        assertThat(Standing.of(loss, expected(expect), Optional.ofNullable(answer)))
-                .isEqualTo(standing);
+        assertThat(FindingStatus.of(loss, expected(expect), Optional.ofNullable(answer)))
+                .isEqualTo(status);
     }
 
     @ParameterizedTest
@@ -174,33 +174,35 @@ class DecisionTest {
         assertThat(among.label().equals("PASSED")).isEqualTo(result == PASSED && lost == 0);
     }
 
-    private static Item.Sample episodes(int valid, int withoutVerdict, Item... others) {
-        List<Item> all = new ArrayList<>(Collections.nCopies(valid, VALID));
+    private static Criterion.Sample episodes(int valid, int withoutVerdict, Criterion... others) {
+        List<Criterion> all = new ArrayList<>(Collections.nCopies(valid, VALID));
         all.addAll(List.of(others));
         all.addAll(Collections.nCopies(withoutVerdict, NO_VERDICT));
-        return new Item.Sample(all);
+        return new Criterion.Sample(all);
     }
 
     static Stream<Arguments> jobs() {
-        Item skipped = new Item.Untested("the fault f2 was never injected");
-        RunItem only = run(Optional.empty(), "valid", "valid", "", false, 0);
-        RunItem pending = run("invalid", "duplicate=PENDING", 0);
-        RunItem unreadLoss = run(Optional.of("episode 7"), "invalid", "valid", "lost-write=KNOWN", true, 4);
+        Criterion skipped = new Criterion.Untested("the fault f2 was never injected");
+        RunCriterion only = run(Optional.empty(), "valid", "valid", "", false, 0);
+        RunCriterion pending = run("invalid", "duplicate=PENDING", 0);
+        RunCriterion unreadLoss = run(Optional.of("episode 7"), "invalid", "valid", "lost-write=KNOWN", true, 4);
         return Stream.of(
                 arguments(List.of(), UNKNOWN, "UNKNOWN  nothing was tested"),
                 arguments(List.of(VALID, VALID), PASSED, "PASSED  no violation in 2 runs"),
                 arguments(List.of(VALID, skipped), UNKNOWN, "UNKNOWN  the fault f2 was never injected"),
                 arguments(List.of(only, skipped), UNKNOWN, "UNKNOWN  the fault f2 was never injected"),
                 arguments(
-                        List.of(only, new Item.Check("the command failed", 1, 1)),
+                        List.of(only, new Criterion.Check("the command failed", 1, 1)),
                         FAILED,
                         "FAILED  the command failed"),
                 arguments(
-                        List.of(new Item.Check("no input was compared", 0, 0)),
+                        List.of(new Criterion.Check("no input was compared", 0, 0)),
                         UNKNOWN,
                         "UNKNOWN  no input was compared"),
                 arguments(
-                        List.of(VALID, new Item.Check("9 points are safe", 9, 0)), PASSED, "PASSED  9 points are safe"),
+                        List.of(VALID, new Criterion.Check("9 points are safe", 9, 0)),
+                        PASSED,
+                        "PASSED  9 points are safe"),
                 arguments(
                         List.of(pending, VALID),
                         PENDING,
@@ -256,8 +258,8 @@ class DecisionTest {
 
     @ParameterizedTest(name = "{2}")
     @MethodSource("jobs")
-    void theWorstItemDecidesAJob(List<Item> items, Result result, String firstLine) {
-        Decision decision = Decision.of(items);
+    void theWorstCriterionDecidesAJob(List<Criterion> criteria, Result result, String firstLine) {
+        Decision decision = Decision.of(criteria);
 
         assertThat(decision.result()).isEqualTo(result);
         assertThat(decision.firstLine()).isEqualTo(firstLine);
@@ -265,9 +267,9 @@ class DecisionTest {
 
     @Test
     void aRegressionIsNamedFirstAndItsCauseIsShortened() {
-        RunItem.Finding exit = new RunItem.Finding(
-                group("node-exit", "broker-1", false), Standing.NEW, Optional.of("error: " + "x".repeat(900)));
-        RunItem regression = new RunItem(
+        RunCriterion.Finding exit = new RunCriterion.Finding(
+                group("node-exit", "broker-1", false), FindingStatus.NEW, Optional.of("error: " + "x".repeat(900)));
+        RunCriterion regression = new RunCriterion(
                 Optional.of("episode 9"),
                 Outcome.INVALID,
                 ExpectedVerdict.VALID,

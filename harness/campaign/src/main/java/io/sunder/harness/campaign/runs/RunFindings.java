@@ -1,8 +1,8 @@
 package io.sunder.harness.campaign.runs;
 
 import io.sunder.harness.campaign.runs.TriageRecord.Stage;
+import io.sunder.harness.decision.FindingStatus;
 import io.sunder.harness.decision.ReferenceAnswer;
-import io.sunder.harness.decision.Standing;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import java.util.ArrayList;
@@ -87,13 +87,13 @@ public record RunFindings(
     }
 
     /** Returns how a group counts for a scenario with an expectation. */
-    Standing standing(ViolationGroup group, ExpectedVerdict expected) {
-        return Standing.of(group, expected, attribution(group).map(FindingAttribution::kind));
+    FindingStatus statusOf(ViolationGroup group, ExpectedVerdict expected) {
+        return FindingStatus.of(group, expected, attribution(group).map(FindingAttribution::kind));
     }
 
     /** Returns whether a group is known or presumed, whatever its scenario expects. */
     public boolean isKnown(ViolationGroup group) {
-        return standing(group, ExpectedVerdict.VALID).isKnown();
+        return statusOf(group, ExpectedVerdict.VALID).isKnown();
     }
 
     /** Returns the result for each cause that was compared, the worst first. */

@@ -1,12 +1,12 @@
 package io.sunder.harness.campaign.runs;
 
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.EvidenceGaps;
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.FindingStatus;
 import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.harness.decision.Result;
-import io.sunder.harness.decision.RunItem;
-import io.sunder.harness.decision.Standing;
+import io.sunder.harness.decision.RunCriterion;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.RunResult;
@@ -126,28 +126,28 @@ public record RunSummary(
                 .toList();
     }
 
-    /** Returns this run as one of a job's many items. */
-    public Item item() {
-        return item(expected);
+    /** Returns this run as one of a job's many criteria. */
+    public Criterion criterion() {
+        return criterion(expected);
     }
 
-    /** Like {@link #item()}, with another expectation than that of its scenario. */
-    public Item item(ExpectedVerdict expectation) {
+    /** Like {@link #criterion()}, with another expectation than that of its scenario. */
+    public Criterion criterion(ExpectedVerdict expectation) {
         if (!hasVerdict()) {
-            return new Item.HarnessError(key + " could not be run");
+            return new Criterion.HarnessError(key + " could not be run");
         }
         RunFindings findings = findings();
         // If a violation has no group, nothing can accept it.
         List<ViolationGroup> groups = findings.cover(violations()) ? findings.groups() : List.of();
-        List<RunItem.Finding> found = groups.stream()
-                .map(group -> new RunItem.Finding(
+        List<RunCriterion.Finding> found = groups.stream()
+                .map(group -> new RunCriterion.Finding(
                         group,
-                        findings.standing(group, expectation),
+                        findings.statusOf(group, expectation),
                         findings.attribution(group)
                                 .filter(answer -> answer.kind() == ReferenceAnswer.REGRESSION)
                                 .map(FindingAttribution::cause)))
                 .toList();
-        return new RunItem(
+        return new RunCriterion(
                 Optional.of(key.toString()),
                 outcome.checked().verdict(),
                 expectation,
@@ -158,7 +158,7 @@ public record RunSummary(
 
     /** Returns whether this run has passed. */
     public Result result() {
-        return item().result();
+        return criterion().result();
     }
 
     /** Returns whether the run has failed, whatever a comparison with a reference may still show. */
@@ -166,19 +166,19 @@ public record RunSummary(
         return result() == Result.FAILED && !isPending();
     }
 
-    /** See {@link RunItem#awaitsReference}. */
+    /** See {@link RunCriterion#awaitsReference}. */
     public boolean isPending() {
-        return item() instanceof RunItem run && run.awaitsReference();
+        return criterion() instanceof RunCriterion run && run.awaitsReference();
     }
 
-    /** See {@link RunItem#hasPendingLoss}. */
+    /** See {@link RunCriterion#hasPendingLoss}. */
     public boolean hasPendingLoss() {
-        return item() instanceof RunItem run && run.hasPendingLoss();
+        return criterion() instanceof RunCriterion run && run.hasPendingLoss();
     }
 
     /** Returns how one of this run's groups of violations counts. */
-    public Standing standing(ViolationGroup group) {
-        return findings().standing(group, expected);
+    public FindingStatus statusOf(ViolationGroup group) {
+        return findings().statusOf(group, expected);
     }
 
     /** Returns this result with the tickets of a baseline, in place of any that it had. */
@@ -200,7 +200,7 @@ public record RunSummary(
     /** Returns the violations that are new or pending. */
     public List<ViolationGroup> newFindings() {
         return findings().groups().stream()
-                .filter(group -> hasVerdict(Outcome.INVALID) && !standing(group).isAccepted())
+                .filter(group -> hasVerdict(Outcome.INVALID) && !statusOf(group).isAccepted())
                 .toList();
     }
 

@@ -80,7 +80,7 @@ public final class CampaignHtml {
     private static Map<String, Object> row(ScenarioResults results, CampaignReport report) {
         Map<String, Object> row =
                 badge(Decision.of(ScenarioResults.of(results.scenario(), report.counted()).results().stream()
-                        .map(RunSummary::item)
+                        .map(RunSummary::criterion)
                         .toList()));
         row.put("damage", new GuaranteeSummary(results.results()).damage().orElse(""));
         row.put("results", results);

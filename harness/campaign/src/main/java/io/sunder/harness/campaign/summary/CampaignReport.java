@@ -5,8 +5,8 @@ import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
 import io.sunder.histories.verdict.Plurals;
 import io.sunder.histories.verdict.Printable;
@@ -92,17 +92,17 @@ public record CampaignReport(
         return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline, true);
     }
 
-    /** Returns the result and the first line. The items are the planned runs, and the shortfalls. */
+    /** Returns the result and the first line. The criteria are the planned runs, and the shortfalls. */
     public Decision decision() {
-        List<Item> items = new ArrayList<>(sample().stream().toList());
-        results.stream().filter(result -> !isEpisode(result)).forEach(result -> items.add(result.item()));
-        shortfalls.forEach(reason -> items.add(new Item.Untested(reason)));
+        List<Criterion> criteria = new ArrayList<>(sample().stream().toList());
+        results.stream().filter(result -> !isEpisode(result)).forEach(result -> criteria.add(result.criterion()));
+        shortfalls.forEach(reason -> criteria.add(new Criterion.Untested(reason)));
         int planned = plan.entries().size();
         if (results.size() < planned) {
-            items.add(new Item.Untested(
+            criteria.add(new Criterion.Untested(
                     (planned - results.size()) + " of " + Plurals.counted(planned, "run") + " did not take place"));
         }
-        return Decision.of(items);
+        return Decision.of(criteria);
     }
 
     /**
@@ -113,17 +113,19 @@ public record CampaignReport(
         return episodes && !result.key().scenario().equals(RunKey.HUNT_RERUN);
     }
 
-    private Optional<Item.Sample> sample() {
-        List<Item> drawn =
-                results.stream().filter(this::isEpisode).map(RunSummary::item).toList();
-        return episodes ? Optional.of(new Item.Sample(drawn)) : Optional.empty();
+    private Optional<Criterion.Sample> sample() {
+        List<Criterion> drawn = results.stream()
+                .filter(this::isEpisode)
+                .map(RunSummary::criterion)
+                .toList();
+        return episodes ? Optional.of(new Criterion.Sample(drawn)) : Optional.empty();
     }
 
     /** Returns the results that count: all, unless they are episodes of which enough were judged. */
     public List<RunSummary> counted() {
-        boolean enough = sample().filter(Item.Sample::hasEnough).isPresent();
+        boolean enough = sample().filter(Criterion.Sample::hasEnough).isPresent();
         return results.stream()
-                .filter(result -> !enough || !isEpisode(result) || Item.Sample.isJudged(result.item()))
+                .filter(result -> !enough || !isEpisode(result) || Criterion.Sample.isJudged(result.criterion()))
                 .toList();
     }
 

@@ -95,7 +95,7 @@ final class CauseSummary {
 
     /** Returns empty for a finding that its scenario expects, unless the baseline has it too. */
     private static Optional<Group> group(RunSummary run, ViolationGroup found) {
-        return switch (run.standing(found)) {
+        return switch (run.statusOf(found)) {
             case NEW ->
                 Optional.of(run.findings().is(ReferenceAnswer.REGRESSION, found) ? Group.REGRESSION : Group.NEW);
             case PENDING -> Optional.of(Group.PENDING);

@@ -1,6 +1,6 @@
 package io.sunder.harness.cli.history;
 
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -44,10 +44,10 @@ public final class ClientCheck {
      *
      * @param client the command that starts the adapter
      * @param bootstrap the address of an existing cluster, or empty to start one Kafka broker
-     * @return an item for each implemented step that was reached; it is untested if the check was stopped during it
+     * @return a criterion for each implemented step that was reached; it is untested if the check was stopped during it
      * @throws RunException if the adapter cannot be started
      */
-    public List<Item> run(String client, Optional<String> bootstrap) throws InterruptedException {
+    public List<Criterion> run(String client, Optional<String> bootstrap) throws InterruptedException {
         List<String> program = ClientChoice.command(client);
         String name = "sunder-check-" + Long.toHexString(Instant.now().toEpochMilli());
         try (OrphanGuard guard = OrphanGuard.start();
@@ -66,15 +66,15 @@ public final class ClientCheck {
         StepResult of(AdapterCheck.CheckStep step) throws InterruptedException;
     }
 
-    List<Item> runSteps(List<AdapterCheck.CheckStep> steps, StepAttempt attempt) throws InterruptedException {
+    List<Criterion> runSteps(List<AdapterCheck.CheckStep> steps, StepAttempt attempt) throws InterruptedException {
         Set<String> ready = new LinkedHashSet<>();
-        List<Item> items = new ArrayList<>();
+        List<Criterion> criteria = new ArrayList<>();
         for (AdapterCheck.CheckStep step : steps) {
             console.progressIfSlow("running " + step.claim());
             StepResult result = attempt.of(step);
             if (runs.isStopped()) {
-                items.add(new Item.Untested("stopped before all steps were run"));
-                return items;
+                criteria.add(new Criterion.Untested("stopped before all steps were run"));
+                return criteria;
             }
             if (result.status() == StepResult.Status.NOT_IMPLEMENTED) {
                 console.print("skipped " + step.claim() + ": not implemented (" + result.detail() + ")");
@@ -85,15 +85,15 @@ public final class ClientCheck {
                 console.print("        " + result.detail());
                 console.print("        see its logs in " + logs + ", and docs/more/client-libraries.md");
                 ready.remove(step.workload());
-                items.add(new Item.Check(step.claim(), 1, 1));
+                criteria.add(new Criterion.Check(step.claim(), 1, 1));
                 break;
             }
             console.print("ok      " + step.claim());
             ready.add(step.workload());
-            items.add(new Item.Check(step.claim(), 1, 0));
+            criteria.add(new Criterion.Check(step.claim(), 1, 0));
         }
         console.print("ready for " + (ready.isEmpty() ? "no workload" : "the workloads: " + String.join(", ", ready)));
-        return items;
+        return criteria;
     }
 
     private String broker() {

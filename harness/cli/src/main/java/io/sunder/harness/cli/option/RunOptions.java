@@ -2,7 +2,7 @@ package io.sunder.harness.cli.option;
 
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cli.warning.ScenarioWarnings;
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.fault.nemesis.FaultSpec;
@@ -159,9 +159,9 @@ public final class RunOptions {
         return omitted.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Returns the items of a job: its own, and one for each {@link #skipped} fault. */
-    public List<Item> withSkipped(List<? extends Item> own) {
-        return Stream.<Item>concat(own.stream(), skipped().stream().map(Item.Untested::new))
+    /** Returns the criteria of a job: its own, and one for each {@link #skipped} fault. */
+    public List<Criterion> withSkipped(List<? extends Criterion> own) {
+        return Stream.<Criterion>concat(own.stream(), skipped().stream().map(Criterion.Untested::new))
                 .toList();
     }
 

@@ -2,8 +2,8 @@ package io.sunder.harness.cli.up;
 
 import io.sunder.harness.broker.KafkaConfiguration;
 import io.sunder.harness.cluster.ClientAccess;
-import io.sunder.harness.decision.Item;
-import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.decision.Criterion;
+import io.sunder.harness.decision.RunCriterion;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.nemesis.FaultSpec;
@@ -257,25 +257,25 @@ public final class UpListener implements RunListener, AutoCloseable {
     }
 
     /** Returns what was asked of the run, once it has this verdict. */
-    public List<Item> items(Verdict verdict) {
-        return items(verdict, exitCode);
+    public List<Criterion> criteria(Verdict verdict) {
+        return criteria(verdict, exitCode);
     }
 
     /**
-     * Returns the items of a run and its command. The verdict includes the faults that were never injected.
+     * Returns the criteria of a run and its command. The verdict includes the faults that were never injected.
      *
      * @param exitCode empty if there is no command, or it did not exit on its own
      */
-    static List<Item> items(Verdict verdict, OptionalInt exitCode) {
-        List<Item> items = new ArrayList<>(List.of(RunItem.of(verdict)));
-        exitCode.ifPresent(code -> ofCommand(code).ifPresent(items::add));
-        return items;
+    static List<Criterion> criteria(Verdict verdict, OptionalInt exitCode) {
+        List<Criterion> criteria = new ArrayList<>(List.of(RunCriterion.of(verdict)));
+        exitCode.ifPresent(code -> ofCommand(code).ifPresent(criteria::add));
+        return criteria;
     }
 
-    private static Optional<Item> ofCommand(int exitCode) {
+    private static Optional<Criterion> ofCommand(int exitCode) {
         return exitCode == 0
                 ? Optional.empty()
-                : Optional.of(new Item.Check("the command failed with exit code " + exitCode, 1, 1));
+                : Optional.of(new Criterion.Check("the command failed with exit code " + exitCode, 1, 1));
     }
 
     @Override

@@ -24,7 +24,7 @@ class UpDecisionTest {
             lost-write       | 7 | FAILED  | INVALID
             """)
     void bothTheRunAndTheCommandMustPass(String history, Integer exitCode, Result result, String label) {
-        Decision decision = Decision.of(UpListener.items(
+        Decision decision = Decision.of(UpListener.criteria(
                 HistoryCheck.check(Path.of("../../histories/examples", history + ".jsonl")),
                 exitCode == null ? OptionalInt.empty() : OptionalInt.of(exitCode)));
 

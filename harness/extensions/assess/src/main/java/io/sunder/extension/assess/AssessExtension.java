@@ -41,7 +41,7 @@ public final class AssessExtension implements InitCommand.Importer {
         List<Note> notes =
                 Stream.concat(read.notes().stream(), crash.remarks().stream()).toList();
         List<String> untested = notes.stream()
-                .filter(note -> note.item().isPresent())
+                .filter(note -> note.criterion().isPresent())
                 .map(Note::text)
                 .toList();
         if (!untested.isEmpty()) {
@@ -50,7 +50,7 @@ public final class AssessExtension implements InitCommand.Importer {
             untested.forEach(item -> text.append("- '%s'\n".formatted(item.replace("'", "''"))));
         }
         notes.stream()
-                .filter(note -> note.item().isEmpty())
+                .filter(note -> note.criterion().isEmpty())
                 .forEach(note -> text.append("# %s: %s\n".formatted(note.label(), note.text())));
         text.append(
                 "# 'sunder assess' tries more failures on the same files, and 'sunder list faults' shows all kinds.\n");

@@ -7,8 +7,8 @@ import io.sunder.extension.assess.input.Configuration;
 import io.sunder.extension.assess.input.Configuration.Property;
 import io.sunder.extension.assess.input.Note;
 import io.sunder.harness.campaign.summary.TestedSummary;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Contract;
@@ -67,39 +67,39 @@ public final class AssessmentReport {
         return (tried.isEmpty() ? Advice.untried(List.of(row)) : tried).stream();
     }
 
-    private List<Item> items(FailureRun row) {
-        List<Item> items = new ArrayList<>(row.items(isRequired(row)));
+    private List<Criterion> criteria(FailureRun row) {
+        List<Criterion> criteria = new ArrayList<>(row.criteria(isRequired(row)));
         if (options.required().isEmpty() || isRequired(row)) {
-            row.scenario().remarks().forEach(remark -> remark.item().ifPresent(items::add));
+            row.scenario().remarks().forEach(remark -> remark.criterion().ifPresent(criteria::add));
             if (adviceFor(row).anyMatch(Advice::leavesLossOpen)) {
-                items.add(new Item.Untested(
+                criteria.add(new Criterion.Untested(
                         Harm.LOSS.describe(row) + ", and no run has shown whether a setting prevents that"));
             }
         }
-        return items;
+        return criteria;
     }
 
     Result result(FailureRun row) {
-        return Decision.of(items(row)).result();
+        return Decision.of(criteria(row)).result();
     }
 
     /** Returns the result and the first line. */
     public Decision decision() {
-        List<Item> untested =
-                notes().stream().flatMap(note -> note.item().stream()).toList();
-        List<Item> items = new ArrayList<>(untested);
+        List<Criterion> untested =
+                notes().stream().flatMap(note -> note.criterion().stream()).toList();
+        List<Criterion> criteria = new ArrayList<>(untested);
         // Sorts the rows by their worst harm, so that the first line names a loss rather than an earlier outage.
         rows.stream()
                 .sorted(Comparator.comparing(row -> Harm.worstIn(row).orElse(Harm.DISORDER)))
-                .forEach(row -> items.addAll(items(row)));
+                .forEach(row -> criteria.addAll(criteria(row)));
         long required = rows.stream().filter(this::isRequired).count();
         String survived = counted(required, "required failure") + " survived";
-        items.add(
+        criteria.add(
                 required == 0
-                        ? new Item.Untested("no required failure applies")
-                        : new Item.Check(survived, required, 0));
+                        ? new Criterion.Untested("no required failure applies")
+                        : new Criterion.Check(survived, required, 0));
 
-        Decision decision = Decision.of(items);
+        Decision decision = Decision.of(criteria);
         boolean passed = decision.result() == Result.PASSED;
         List<String> harms = passed ? acceptedHarms() : List.of();
         List<String> clauses = new ArrayList<>();

@@ -2,8 +2,8 @@ package io.sunder.extension.assess;
 
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
@@ -50,31 +50,32 @@ record FailureRun(FailureScenario scenario, Path file, RunSummary result, Option
      * the settings allow, and may show a known bug of Kafka that loses nothing. A required one must do no {@linkplain
      * Harm#SEVERE severe harm}, and must not be able to lose records.
      */
-    List<Item> items(boolean required) {
+    List<Criterion> criteria(boolean required) {
         Optional<Harm> severe = Harm.severeIn(this);
         if (damage.isEmpty()) {
-            return List.of(result.hasVerdict() ? new Item.Untested(name() + " was not run") : result.item());
+            return List.of(result.hasVerdict() ? new Criterion.Untested(name() + " was not run") : result.criterion());
         } else if (!required) {
             boolean lostByBug = result.guarantees().records().forbidden() > 0;
-            return List.of((lostByBug ? result : result.against(Baseline.kafka())).item());
+            return List.of((lostByBug ? result : result.against(Baseline.kafka())).criterion());
         } else if (severe.isPresent()) {
-            return List.of(new Item.Check(severe.get().describe(this), 1, 1));
+            return List.of(new Criterion.Check(severe.get().describe(this), 1, 1));
         } else if (damage.get().wasLucky()) {
             return List.of(
-                    result.item(),
-                    new Item.Untested("the settings permit a loss in " + name() + ", which this run did not show"));
+                    result.criterion(),
+                    new Criterion.Untested(
+                            "the settings permit a loss in " + name() + ", which this run did not show"));
         }
-        return List.of(result.item());
+        return List.of(result.criterion());
     }
 
     /** Returns whether it would pass as a required failure. */
     boolean isSurvived() {
-        return Decision.of(items(true)).result() == Result.PASSED;
+        return Decision.of(criteria(true)).result() == Result.PASSED;
     }
 
     /** Returns whether it was tried, and broke no guarantee except by a known bug of Kafka that loses nothing. */
     boolean passesIfNotRequired() {
-        return Decision.of(items(false)).result() == Result.PASSED;
+        return Decision.of(criteria(false)).result() == Result.PASSED;
     }
 
     /** Says why it was not survived; empty if it was. */
@@ -84,7 +85,7 @@ record FailureRun(FailureScenario scenario, Path file, RunSummary result, Option
         } else if (!result.hasVerdict(Outcome.VALID) || Harm.LOSS.isIn(this)) {
             return Optional.of(result.headline() + knownBugs());
         }
-        return Optional.of(Decision.of(items(true)).sentence());
+        return Optional.of(Decision.of(criteria(true)).sentence());
     }
 
     private String knownBugs() {

@@ -12,7 +12,7 @@ import io.sunder.harness.campaign.runs.RunOutcome;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.TriageRecord;
 import io.sunder.harness.campaign.triage.TriagedJob;
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.plan.RunSettings;
@@ -183,7 +183,8 @@ final class EpisodeSource implements TriagedJob {
      */
     synchronized List<String> shortfalls(List<RunSummary> ofThisCall) {
         List<RunSummary> added = HuntReport.episodes(ofThisCall);
-        Item.Sample now = new Item.Sample(added.stream().map(RunSummary::item).toList());
+        Criterion.Sample now =
+                new Criterion.Sample(added.stream().map(RunSummary::criterion).toList());
         if (!earlier.isEmpty() && !now.hasEnough()) {
             return List.of(
                     "only " + now.judged() + " of the " + added.size() + " episodes of this call reached a verdict");
@@ -193,7 +194,7 @@ final class EpisodeSource implements TriagedJob {
             reasons.addAll(HuntReport.tooFew(added, " of this call"));
         }
         List<Origin> judged = HuntReport.episodes(journal.latest()).stream()
-                .filter(result -> Item.Sample.isJudged(result.item()))
+                .filter(result -> Criterion.Sample.isJudged(result.criterion()))
                 .flatMap(result -> result.origin().stream())
                 .toList();
         Map<String, String> requests = new TreeMap<>();

@@ -15,7 +15,7 @@ import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignReport;
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.io.console.Console;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -91,8 +91,8 @@ final class HuntReport {
      */
     static List<String> tooFew(List<RunSummary> episodes, String which) {
         long judged = episodes.stream()
-                .map(RunSummary::item)
-                .filter(Item.Sample::isJudged)
+                .map(RunSummary::criterion)
+                .filter(Criterion.Sample::isJudged)
                 .count();
         return judged >= MIN_EPISODES || episodes.stream().anyMatch(RunSummary::hasCertainlyFailed)
                 ? List.of()

@@ -11,10 +11,10 @@ import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
-import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.decision.RunCriterion;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
@@ -95,7 +95,7 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
             Path directory = Path.of(scenario);
             if (!Files.isDirectory(directory)) {
                 RunResult first = runWithoutCrash(shutdown.runs(), console);
-                List<RunItem> run = List.of(RunItem.of(first.verdict()));
+                List<RunCriterion> run = List.of(RunCriterion.of(first.verdict()));
                 Decision withoutCrash = Decision.of(keepFaults ? options.withSkipped(run) : run);
                 if (withoutCrash.result() != Result.PASSED) {
                     console.note(
@@ -113,7 +113,7 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
             CrashSweep sweep = new CrashSweep(saved, all, new ParallelRunner(shutdown.runs()), console);
             Optional<Conclusion> conclusion = sweep.execute();
             if (conclusion.isEmpty()) {
-                Decision stopped = Decision.of(List.of(new Item.Untested("stopped before all points were tried")));
+                Decision stopped = Decision.of(List.of(new Criterion.Untested("stopped before all points were tried")));
                 String again = "crash-points " + NextCommands.word(directory) + (all ? " --all" : "");
                 console.conclude(stopped.summary().addNext(NextCommands.command(again), "continues"));
                 return shutdown.exitWith(ExitCode.of(stopped));

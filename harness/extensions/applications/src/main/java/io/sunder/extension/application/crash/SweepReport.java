@@ -12,9 +12,9 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.JUnitXml;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.Item;
-import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.decision.RunCriterion;
 import io.sunder.harness.report.CrashPointSummary;
 import io.sunder.harness.report.CrashPointSummary.Step;
 import io.sunder.harness.scenario.ExpectedVerdict;
@@ -97,23 +97,23 @@ record SweepReport(
                         Stream.concat(ends(windows.get(index)), evidence.apply(index).stream())
                                 .toList()))
                 .toList();
-        List<String> undecided = undecided().stream().map(Item::reason).toList();
+        List<String> undecided = undecided().stream().map(Criterion::reason).toList();
         return new CrashPointSummary(decision(windows).sentence(), described, undecided, coverage(), cycle(windows));
     }
 
-    /** Decides the sweep. Its items are the search for windows, each crash, and each effect without a crash. */
+    /** Decides the sweep. Its criteria are the search for windows, each crash, and each effect without a crash. */
     Decision decision(List<Window> windows) {
         long unsafe = results.values().stream()
                 .filter(result -> result.hasVerdict(Outcome.INVALID))
                 .count();
         String found = unsafe == 0 ? "no unsafe window" : counted(windows.size(), "unsafe window");
-        List<Item> items = new ArrayList<>(undecided());
-        items.add(new Item.Check(
+        List<Criterion> criteria = new ArrayList<>(undecided());
+        criteria.add(new Criterion.Check(
                 found + " at " + results.size() + " of " + sequence.all().size() + " points", results.size(), unsafe));
         // Adds the valid runs too, because they may have lost records in a way that the settings allow.
         results.forEach((point, result) -> {
             if (result.hasVerdict(Outcome.VALID)) {
-                items.add(new RunItem(
+                criteria.add(new RunCriterion(
                         Optional.of("point " + point.number()),
                         Outcome.VALID,
                         ExpectedVerdict.VALID,
@@ -122,7 +122,7 @@ record SweepReport(
                         result.guarantees()));
             }
         });
-        return Decision.of(items);
+        return Decision.of(criteria);
     }
 
     private String sentence(Window window) {
@@ -163,17 +163,17 @@ record SweepReport(
                 .filter(any -> !point.place().isEmpty());
     }
 
-    private List<Item> undecided() {
-        List<Item> items = new ArrayList<>();
-        untried().forEach(reason -> items.add(new Item.Untested(reason)));
+    private List<Criterion> undecided() {
+        List<Criterion> criteria = new ArrayList<>();
+        untried().forEach(reason -> criteria.add(new Criterion.Untested(reason)));
         results.forEach((point, result) -> {
             if (isUndecided(result)) {
                 String reason =
                         "point " + point.number() + ", " + point.describe() + ", is undecided: " + result.message();
-                items.add(result.hasVerdict() ? new Item.Untested(reason) : new Item.HarnessError(reason));
+                criteria.add(result.hasVerdict() ? new Criterion.Untested(reason) : new Criterion.HarnessError(reason));
             }
         });
-        return items;
+        return criteria;
     }
 
     /** Describes each program, call site and destination without a crash. */

@@ -1,6 +1,6 @@
 package io.sunder.extension.assess.input;
 
-import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.histories.verdict.Printable;
 import java.util.Optional;
@@ -9,7 +9,7 @@ import org.apache.commons.lang3.StringUtils;
 /** One way in which the tested cluster differs from the user's files. The text is one printable line. */
 public record Note(Kind kind, String text) {
 
-    /** What was done to the configuration. {@link Note#item} says for each kind whether it is only advice. */
+    /** What was done to the configuration. {@link Note#criterion} says for each kind whether it is only advice. */
     public enum Kind {
         /**
          * A setting that can lose data was not tested, or settings of Kafka could not be read. The assessment then does
@@ -29,9 +29,10 @@ public record Note(Kind kind, String text) {
     }
 
     /** Returns what the note contributes to the decision; empty if it is advice. */
-    public Optional<Item> item() {
+    public Optional<Criterion> criterion() {
         return switch (kind) {
-            case UNTESTED -> Optional.of(new Item.Untested("not assessed: " + StringUtils.substringBefore(text, ";")));
+            case UNTESTED ->
+                Optional.of(new Criterion.Untested("not assessed: " + StringUtils.substringBefore(text, ";")));
             case ASSUMED, SCALED, IGNORED -> Optional.empty();
         };
     }

@@ -24,8 +24,8 @@ import io.sunder.harness.campaign.triage.ComparisonRun;
 import io.sunder.harness.campaign.triage.ReferenceBuild;
 import io.sunder.harness.campaign.triage.TriagedJob;
 import io.sunder.harness.campaign.triage.Urgency;
+import io.sunder.harness.decision.FindingStatus;
 import io.sunder.harness.decision.ReferenceAnswer;
-import io.sunder.harness.decision.Standing;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.run.plan.RunSettings;
@@ -175,13 +175,13 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         for (Part part : parts) {
             ViolationGroup group = part.group().withTicket(Optional.empty());
             String cause = FindingCause.of(part.group(), split).name();
-            boolean accepted = part.group().isKnown() && result.standing(group) != Standing.EXPECTED;
+            boolean accepted = part.group().isKnown() && result.statusOf(group) != FindingStatus.EXPECTED;
             if ((accepted || unexpected.contains(group)) && reference.hasBugOf(group, result)) {
                 first.put(
                         group,
                         new FindingAttribution(
                                 ReferenceAnswer.PRESUMED, cause, reference + " is known to have this bug"));
-            } else if (unexpected.contains(group) && Standing.isComparable(group)) {
+            } else if (unexpected.contains(group) && FindingStatus.isComparable(group)) {
                 first.put(group, new FindingAttribution(ReferenceAnswer.PENDING, cause, "not yet run on " + reference));
             }
         }

@@ -5,7 +5,7 @@ import io.sunder.harness.scenario.ExpectedVerdict;
 import java.util.Optional;
 
 /** How a finding counts. */
-public enum Standing {
+public enum FindingStatus {
     /** Nothing accepts it, so it fails the job. */
     NEW,
     /** The reference may have it too, so the job does not pass. It fails only if the finding is a loss. */
@@ -23,7 +23,7 @@ public enum Standing {
      * @param finding it has a ticket if the baseline lists it
      * @param answer empty if it was not compared with a reference
      */
-    public static Standing of(ViolationGroup finding, ExpectedVerdict expected, Optional<ReferenceAnswer> answer) {
+    public static FindingStatus of(ViolationGroup finding, ExpectedVerdict expected, Optional<ReferenceAnswer> answer) {
         if (expected.accepts(finding.signature().anomaly())) {
             return EXPECTED;
         }

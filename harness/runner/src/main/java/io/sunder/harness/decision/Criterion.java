@@ -5,10 +5,12 @@ import static io.sunder.histories.verdict.Plurals.counted;
 import java.util.List;
 
 /**
- * Something that the user asked for, with its evidence. A job passes only if each of its items does. What a run was
- * asked to do, such as its faults and its required guarantees, is part of its verdict, and so of its {@link RunItem}.
+ * A pass criterion: something that the user asked for, with its evidence. A job passes only if all its criteria do.
+ * What a run was asked to do, such as its faults and its required guarantees, is part of its verdict, and so of its
+ * {@link RunCriterion}.
  */
-public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.HarnessError, Item.Sample {
+public sealed interface Criterion
+        permits RunCriterion, Criterion.Check, Criterion.Untested, Criterion.HarnessError, Criterion.Sample {
     /** Returns what follows from the evidence. */
     Result result();
 
@@ -22,7 +24,7 @@ public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.Ha
      * @param compared how many things were compared; without any, it has not passed
      * @param violations how many of them were wrong
      */
-    record Check(String reason, long compared, long violations) implements Item {
+    record Check(String reason, long compared, long violations) implements Criterion {
         @Override
         public Result result() {
             if (violations > 0) {
@@ -33,7 +35,7 @@ public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.Ha
     }
 
     /** Something that was skipped, never injected, or not reached in time. */
-    record Untested(String reason) implements Item {
+    record Untested(String reason) implements Criterion {
         @Override
         public Result result() {
             return Result.UNKNOWN;
@@ -41,7 +43,7 @@ public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.Ha
     }
 
     /** Something that the harness could not carry out. */
-    record HarnessError(String reason) implements Item {
+    record HarnessError(String reason) implements Criterion {
         @Override
         public Result result() {
             return Result.ERROR;
@@ -52,16 +54,16 @@ public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.Ha
      * The generated episodes of a hunt. The user did not ask for any particular one, so up to a tenth may lack a
      * verdict. A finding counts however few episodes have one.
      */
-    record Sample(List<Item> episodes) implements Item {
+    record Sample(List<Criterion> episodes) implements Criterion {
         public Sample {
             episodes = List.copyOf(episodes);
         }
 
         /** Returns whether an episode has passed, or has a finding that is not accepted. */
-        public static boolean isJudged(Item episode) {
+        public static boolean isJudged(Criterion episode) {
             return episode.result() == Result.PASSED
                     || episode.result() == Result.FAILED
-                    || (episode instanceof RunItem run && run.has(Standing.PENDING));
+                    || (episode instanceof RunCriterion run && run.has(FindingStatus.PENDING));
         }
 
         /** Returns the number of episodes that were {@linkplain #isJudged judged}. */
@@ -85,12 +87,12 @@ public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.Ha
             return deciding().reason();
         }
 
-        private Item deciding() {
+        private Criterion deciding() {
 
             if (hasEnough()) {
                 return Decision.worst(episodes.stream().filter(Sample::isJudged).toList());
             }
-            Item tooFew = new Untested("only " + judged() + " of " + counted(episodes.size(), "episode")
+            Criterion tooFew = new Untested("only " + judged() + " of " + counted(episodes.size(), "episode")
                     + " reached a verdict, but nine tenths are needed");
             return episodes.isEmpty() ? tooFew : Decision.worst(List.of(tooFew, Decision.worst(episodes)));
         }

@@ -18,14 +18,14 @@ import java.util.Set;
  * @param gaps the reasons for an unknown verdict that {@linkplain EvidenceGaps count}
  * @param guarantees what the verdict says has happened
  */
-public record RunItem(
+public record RunCriterion(
         Optional<String> name,
         Outcome outcome,
         ExpectedVerdict expected,
         List<Finding> findings,
         List<String> gaps,
         Guarantees guarantees)
-        implements Item {
+        implements Criterion {
 
     /** The anomalies that fail a job while they are pending. */
     private static final Set<AnomalyKind> LOSSES = Set.of(
@@ -43,32 +43,32 @@ public record RunItem(
      * @param regression their cause, such as {@code premature-commit}, if a reference has shown that the
      *     build under test has introduced it
      */
-    public record Finding(ViolationGroup group, Standing standing, Optional<String> regression) {
+    public record Finding(ViolationGroup group, FindingStatus status, Optional<String> regression) {
         boolean isLoss() {
             return group.signature().anomaly().isLoss();
         }
     }
 
-    public RunItem {
+    public RunCriterion {
         findings = List.copyOf(findings);
         gaps = List.copyOf(gaps);
     }
 
-    /** Returns the item of a job's only run, for which nothing is expected or known. */
-    public static RunItem of(Verdict verdict) {
+    /** Returns the criterion of a job's only run, for which nothing is expected or known. */
+    public static RunCriterion of(Verdict verdict) {
         return of(verdict, ExpectedVerdict.VALID, List.of());
     }
 
     /**
-     * Returns the item of a job's only run, without a reference.
+     * Returns the criterion of a job's only run, without a reference.
      *
      * @param violations all of its violations, with the tickets of the baseline if there is one
      */
-    public static RunItem of(Verdict verdict, ExpectedVerdict expected, List<ViolationGroup> violations) {
+    public static RunCriterion of(Verdict verdict, ExpectedVerdict expected, List<ViolationGroup> violations) {
         List<Finding> findings = violations.stream()
-                .map(group -> new Finding(group, Standing.of(group, expected, Optional.empty()), Optional.empty()))
+                .map(group -> new Finding(group, FindingStatus.of(group, expected, Optional.empty()), Optional.empty()))
                 .toList();
-        return new RunItem(
+        return new RunCriterion(
                 Optional.empty(),
                 verdict.outcome(),
                 expected,
@@ -78,8 +78,8 @@ public record RunItem(
     }
 
     /** Returns whether any finding counts in this way. */
-    public boolean has(Standing standing) {
-        return findings.stream().anyMatch(finding -> finding.standing == standing);
+    public boolean has(FindingStatus status) {
+        return findings.stream().anyMatch(finding -> finding.status == status);
     }
 
     @Override
@@ -91,18 +91,18 @@ public record RunItem(
         if (!gaps.isEmpty() || (outcome == Outcome.UNKNOWN) != (expected.outcome() == Outcome.UNKNOWN)) {
             return Result.UNKNOWN;
         }
-        return has(Standing.PENDING) ? Result.PENDING : Result.PASSED;
+        return has(FindingStatus.PENDING) ? Result.PENDING : Result.PASSED;
     }
 
     /** Returns whether a finding is pending, and no other one fails the run whatever the reference shows. */
     public boolean awaitsReference() {
-        return has(Standing.PENDING) && !hasNewFinding() && !lacksExpectedVerdict();
+        return has(FindingStatus.PENDING) && !hasNewFinding() && !lacksExpectedVerdict();
     }
 
     /** Returns whether a loss, or a read that goes back, is pending. It is proven, and only the blame is open. */
     public boolean hasPendingLoss() {
         return findings.stream()
-                .filter(finding -> finding.standing == Standing.PENDING)
+                .filter(finding -> finding.status == FindingStatus.PENDING)
                 .anyMatch(finding -> LOSSES.contains(finding.group.signature().anomaly()) || hasLossWithinAnother());
     }
 
@@ -112,7 +112,7 @@ public record RunItem(
     }
 
     private boolean hasNewFinding() {
-        return has(Standing.NEW) || (outcome == Outcome.INVALID && findings.isEmpty() && !expected.acceptsAll());
+        return has(FindingStatus.NEW) || (outcome == Outcome.INVALID && findings.isEmpty() && !expected.acceptsAll());
     }
 
     /** Returns whether the verdict contradicts the expectation. An unknown verdict never does. */
@@ -122,7 +122,7 @@ public record RunItem(
             case UNKNOWN -> outcome == Outcome.VALID;
             case INVALID ->
                 outcome == Outcome.VALID
-                        || (outcome == Outcome.INVALID && !expected.acceptsAll() && !has(Standing.EXPECTED));
+                        || (outcome == Outcome.INVALID && !expected.acceptsAll() && !has(FindingStatus.EXPECTED));
         };
     }
 
@@ -130,7 +130,7 @@ public record RunItem(
     boolean isPlainVerdict() {
         return name.isEmpty()
                 && expected.outcome() == Outcome.VALID
-                && findings.stream().allMatch(finding -> finding.standing == Standing.NEW);
+                && findings.stream().allMatch(finding -> finding.status == FindingStatus.NEW);
     }
 
     @Override
@@ -145,16 +145,17 @@ public record RunItem(
                     .flatMap(finding -> finding.regression.stream())
                     .findFirst()
                     .map(cause -> run + " shows a regression: " + cause)
-                    .orElse(run + " " + describe(Standing.NEW));
+                    .orElse(run + " " + describe(FindingStatus.NEW));
         }
         if (awaitsReference() && result == Result.FAILED) {
-            return run + " " + describe(Standing.PENDING) + ", and the reference has not been shown to do so too";
+            return run + " " + describe(FindingStatus.PENDING) + ", and the reference has not been shown to do so too";
         }
         return switch (result) {
             case FAILED ->
                 run + (outcome == Outcome.VALID ? " is valid" : " has only other violations")
                         + ", but its scenario expects " + expected.describe();
-            case PENDING -> run + " " + describe(Standing.PENDING) + ", and the reference may or may not do so too";
+            case PENDING ->
+                run + " " + describe(FindingStatus.PENDING) + ", and the reference may or may not do so too";
             case UNKNOWN, ERROR ->
                 run + (outcome == Outcome.UNKNOWN ? " has an unknown verdict" : " was not checked completely");
             case PASSED -> run + " is " + outcome.json();
@@ -162,13 +163,12 @@ public record RunItem(
     }
 
     /**
-     * Describes the findings of one standing. A loss is given in records, because the number of its anomalies depends
+     * Describes the findings of one status. A loss is given in records, because the number of its anomalies depends
      * on who observed them.
      */
-    private String describe(Standing standing) {
-        List<Finding> selected = findings.stream()
-                .filter(finding -> finding.standing == standing)
-                .toList();
+    private String describe(FindingStatus status) {
+        List<Finding> selected =
+                findings.stream().filter(finding -> finding.status == status).toList();
         if (lost() > 0 && (findings.isEmpty() || selected.stream().anyMatch(Finding::isLoss))) {
             return "lost " + guarantees.records().describe(lost());
         }
