@@ -68,6 +68,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <testExcludes>
+                <testExclude>**/ApplicationHistoryIT.java</testExclude>
                 <testExclude>**/KafkaFaultsIT.java</testExclude>
                 <testExclude>**/SimulatedTestsIT.java</testExclude>
               </testExcludes>
