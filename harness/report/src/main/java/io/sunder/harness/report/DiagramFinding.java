@@ -85,7 +85,7 @@ record DiagramFinding(
                 Map.entry("grade", grade.json()),
                 Map.entry("partition", shownPartition),
                 Map.entry("text", text),
-                Map.entry("at", ReportSeries.ms(timeNanos)),
+                Map.entry("at", PartitionLanes.ms(timeNanos)),
                 Map.entry("step", step),
                 Map.entry("offset", offset),
                 Map.entry("messages", messages));

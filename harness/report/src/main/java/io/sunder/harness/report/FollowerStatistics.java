@@ -1,6 +1,6 @@
 package io.sunder.harness.report;
 
-import static io.sunder.harness.report.ReportSeries.ms;
+import static io.sunder.harness.report.PartitionLanes.ms;
 
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -171,9 +171,9 @@ final class FollowerStatistics {
                 .toArray();
         return Map.of(
                 "lag", lag.series(value -> (double) value),
-                "lagMs", lagNanos.series(ReportSeries::ms),
+                "lagMs", lagNanos.series(PartitionLanes::ms),
                 "bytes", bytes.series(value -> (double) value),
-                "waitMs", waitNanos.series(ReportSeries::ms),
+                "waitMs", waitNanos.series(PartitionLanes::ms),
                 "throttled", percent);
     }
 }

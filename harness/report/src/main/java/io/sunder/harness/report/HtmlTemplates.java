@@ -4,19 +4,25 @@ import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import io.sunder.harness.decision.Result;
 import io.sunder.histories.verdict.Printable;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.zip.GZIPOutputStream;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Renders the Mustache templates in this package. All values are escaped, except Sunder's own styles and scripts. */
 public final class HtmlTemplates {
@@ -46,6 +52,31 @@ public final class HtmlTemplates {
                 .withLoader(name -> new StringReader(resource(name + ".html")))
                 .compile(resource(template + ".html"))
                 .execute(all);
+    }
+
+    /**
+     * Renders a template that has a timeline. Its scripts get {@code data} as gzipped JSON in Base64, which is a fifth
+     * of the size and cannot close its script element.
+     */
+    static String renderTimeline(
+            String template, String title, Map<String, ?> model, Map<String, ?> data, List<String> scripts)
+            throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(bytes)) {
+            JsonMapper.shared().writeValue(out, data);
+        }
+        Map<String, Object> all = new HashMap<>(model);
+        all.put("data", Base64.getEncoder().encodeToString(bytes.toByteArray()));
+        all.put("runStyle", chartLibrary("dist/uPlot.min.css") + concatenate(List.of("run.css", "diagram.css")));
+        all.put(
+                "script",
+                "/*\n" + chartLibrary("LICENSE") + "\n*/\n" + chartLibrary("dist/uPlot.iife.min.js")
+                        + concatenate(scripts));
+        return render(template, title, all);
+    }
+
+    private static String concatenate(List<String> resources) {
+        return resources.stream().map(HtmlTemplates::resource).collect(Collectors.joining("\n"));
     }
 
     /**
@@ -91,7 +122,7 @@ public final class HtmlTemplates {
     }
 
     /** Returns the contents of a file of the uPlot chart library. */
-    static String chartLibrary(String file) {
+    private static String chartLibrary(String file) {
         String version = resource("/META-INF/maven/org.webjars.npm/uplot/pom.properties")
                 .replaceFirst("(?s).*version=(\\S+).*", "$1");
         return resource("/META-INF/resources/webjars/uplot/" + version + "/" + file);

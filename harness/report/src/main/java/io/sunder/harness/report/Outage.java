@@ -1,6 +1,6 @@
 package io.sunder.harness.report;
 
-import static io.sunder.harness.report.ReportSeries.ms;
+import static io.sunder.harness.report.PartitionLanes.ms;
 import static io.sunder.histories.verdict.Extent.seconds;
 
 import io.sunder.histories.check.impact.OutageReasons;

@@ -3,7 +3,7 @@ package io.sunder.harness.report;
 import static io.sunder.histories.verdict.Extent.seconds;
 
 import io.sunder.harness.cluster.evidence.ReplicaDump;
-import io.sunder.harness.report.ReportSeries.LeaderState;
+import io.sunder.harness.report.PartitionLanes.LeaderState;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;

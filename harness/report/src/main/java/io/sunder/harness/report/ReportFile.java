@@ -18,6 +18,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.commons.io.function.IOSupplier;
 
 /** Locates and writes the HTML report of a history, which may or may not be in a run directory. */
 public final class ReportFile {
@@ -79,48 +80,33 @@ public final class ReportFile {
                                 .flatMap(HistoryHeader::started)
                                 .or(() -> HistoryImport.started(HistorySource.of(history))),
                         ZoneId.systemDefault());
-        return write(checked, preparation, history, arguments, logs, report.apply(checked.verdict()));
+        Optional<Path> run = RunDirectory.containing(history).map(RunDirectory::path);
+        Path file = report.apply(checked.verdict());
+        return write(
+                file,
+                () -> arguments.isPresent()
+                        ? RunReport.ofTemporary(checked, preparation, history, run, logs, arguments.get())
+                        : RunReport.of(
+                                checked,
+                                preparation,
+                                history,
+                                run,
+                                logs,
+                                file.toAbsolutePath().resolveSibling("")));
     }
 
     /** Writes the report of server logs for which there is no history, and returns its path. */
     public static Path write(BrokerLogs logs, Path report) {
-        return RunException.wrapIo(report + " cannot be written", () -> {
-            Path empty = Files.createTempFile("sunder-", ".jsonl");
-            try {
-                Files.writeString(empty, "{\"format\":\"sunder-history/1\",\"run\":\"broker logs\"}\n");
-                ReportPreparation preparation = new ReportPreparation();
-                return write(
-                        HistoryCheck.examine(HistorySource.of(empty), preparation),
-                        preparation,
-                        empty,
-                        Optional.empty(),
-                        logs,
-                        report);
-            } finally {
-                Files.delete(empty);
-            }
-        });
+        return write(report, () -> BrokerLogsReport.of(logs));
     }
 
-    private static Path write(
-            CheckedHistory checked,
-            ReportPreparation preparation,
-            Path history,
-            Optional<String> arguments,
-            BrokerLogs logs,
-            Path report) {
+    private static Path write(Path report, IOSupplier<String> page) {
         return RunException.wrapIo(report + " cannot be written", () -> {
             if (Files.exists(report) && !Files.isRegularFile(report)) {
                 throw new HistoryException(
                         report.toString(), 0, "cannot be replaced by the report; choose another file with -o");
             }
-            Path directory = report.toAbsolutePath().resolveSibling("");
-            Optional<Path> run = RunDirectory.containing(history).map(RunDirectory::path);
-            AtomicFile.write(
-                    report,
-                    arguments.isPresent()
-                            ? RunReport.ofTemporary(checked, preparation, history, run, logs, arguments.get())
-                            : RunReport.of(checked, preparation, history, run, logs, directory));
+            AtomicFile.write(report, page.get());
             return report.toRealPath();
         });
     }

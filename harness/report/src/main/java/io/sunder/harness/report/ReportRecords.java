@@ -31,7 +31,7 @@ final class ReportRecords {
     /** One step of a record's trace: the name of the client, the time in nanoseconds, and the offset. */
     private record Step(String client, long time, long offset) {
         List<Object> json() {
-            return List.of(client, ReportSeries.ms(time), offset);
+            return List.of(client, PartitionLanes.ms(time), offset);
         }
     }
 

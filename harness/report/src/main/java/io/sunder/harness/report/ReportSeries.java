@@ -1,11 +1,13 @@
 package io.sunder.harness.report;
 
+import static io.sunder.harness.report.PartitionLanes.ms;
+
 import io.sunder.harness.cluster.incident.BrokerLogs;
+import io.sunder.harness.report.PartitionLanes.LeaderState;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.SendSlots;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
-import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.PartitionName;
@@ -21,24 +23,15 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.HdrHistogram.IntCountsHistogram;
 import org.jspecify.annotations.Nullable;
 
 /** The time series of the HTML report, computed in one pass over a history and in memory independent of its length. */
 final class ReportSeries implements HistoryVisitor {
-    private static final int MAX_BUCKETS = 1_500;
-    private static final long MIN_BUCKET_NANOS = 250_000_000;
-
-    /** The state of a partition from {@code time} (in nanoseconds) onwards. {@code leader} is -1 if there is none. */
-    record LeaderState(long time, int leader, int epoch, List<Integer> isr) {}
-
     private final class PartitionSeries {
         private final List<LeaderState> ofController = new ArrayList<>();
         private final List<LeaderState> ofBrokers = new ArrayList<>();
@@ -52,10 +45,9 @@ final class ReportSeries implements HistoryVisitor {
 
     private final HistoryIndex index;
     private final ReportRecords records;
-    private final BrokerLogs logs;
-    private final ReplicaTimeline replicas;
+    private final PartitionLanes lanes;
+    private final boolean onlyLogsHaveTimes;
     private final long from;
-    private final long to;
     private final long step;
     private final int buckets;
     private final Map<String, long[]> counts = new LinkedHashMap<>();
@@ -72,30 +64,23 @@ final class ReportSeries implements HistoryVisitor {
     /** Creates empty series. {@code drawn} are the partitions that are drawn individually. */
     ReportSeries(HistoryIndex index, List<String> drawn, ReportRecords records, BrokerLogs logs) {
         this.index = index;
-        this.logs = logs;
-        this.replicas = index.cluster().replicas().with(drawn, logs::changes);
         this.records = records;
         finalReads = IntStream.range(0, index.partitionCount())
                 .mapToObj(index::finalRead)
                 .toList();
-        long first = index.times().time(0);
-        long last = Math.max(index.times().lastTime(), first + 1_000_000);
-        LongSummaryStatistics logged = logs.lines().stream()
-                .mapToLong(line -> TimeUnit.MILLISECONDS.toNanos(line.ms()))
-                .summaryStatistics();
-        from = Math.min(first < last / 2 ? 0 : first, logged.getMin());
-        // The margin leaves room for the state after the last line.
-        to = logged.getCount() == 0 ? last : Math.max(last, logged.getMax() + (logged.getMax() - from) / 20);
-        step = Math.max((to - from) / MAX_BUCKETS + 1, Math.min(MIN_BUCKET_NANOS, (to - from) / 20));
-        buckets = (int) ((to - from) / step) + 1;
+        lanes = new PartitionLanes(
+                index.cluster().replicas(),
+                drawn,
+                logs,
+                index.times().time(0),
+                index.times().lastTime());
+        onlyLogsHaveTimes = !index.times().advances() && !logs.lines().isEmpty();
+        from = lanes.from();
+        step = lanes.step();
+        buckets = (int) ((lanes.to() - from) / step) + 1;
         slowest = new long[buckets];
         List.of("ok", "fail", "info", "read").forEach(name -> counts.put(name, new long[buckets]));
         drawn.forEach(name -> partitions.put(name, new PartitionSeries()));
-    }
-
-    /** Converts nanoseconds to the report's unit: milliseconds with one decimal place. */
-    static double ms(long nanos) {
-        return Math.round(nanos / 1e5) / 10.0;
     }
 
     /** Closes the buckets before a time. Lag is measured from the slowest consumer to the last acknowledged record. */
@@ -194,8 +179,9 @@ final class ReportSeries implements HistoryVisitor {
                 LeaderState before = states.isEmpty() ? null : states.getLast();
                 // Ignore older epochs, which come from brokers with stale metadata.
                 if (before == null
-                        || (now.epoch >= before.epoch
-                                && !now.equals(new LeaderState(now.time, before.leader, before.epoch, before.isr)))) {
+                        || (now.epoch() >= before.epoch()
+                                && !now.equals(
+                                        new LeaderState(now.time(), before.leader(), before.epoch(), before.isr())))) {
                     states.add(now);
                 }
             }
@@ -215,34 +201,34 @@ final class ReportSeries implements HistoryVisitor {
         List<LeaderState> states = new ArrayList<>(partition.ofController);
         Optional<LeaderState> last = states.stream().reduce((one, later) -> later);
         partition.ofBrokers.stream()
-                .filter(state -> last.isEmpty() || (state.epoch > last.get().epoch && state.time >= last.get().time))
+                .filter(state -> last.isEmpty()
+                        || (state.epoch() > last.get().epoch()
+                                && state.time() >= last.get().time()))
                 .forEach(states::add);
-        return states.isEmpty()
-                ? logs.states(name).stream()
-                        .map(state -> new LeaderState(
-                                TimeUnit.MILLISECONDS.toNanos(state.ms()), state.leader(), state.epoch(), state.isr()))
-                        .toList()
-                : states;
+        return states.isEmpty() ? lanes.loggedStates(name) : states;
     }
 
     /** Returns the reports of the drawn partitions' replicas, including those of the added logs. */
     ReplicaTimeline replicas() {
-        return replicas;
+        return lanes.replicas();
     }
 
     /** Returns the data for run.js, with all times in milliseconds. */
     Map<String, Object> json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("from", ms(from));
-        json.put("to", ms(to));
-        json.put("onlyLogsHaveTimes", !index.times().advances() && !logs.lines().isEmpty());
-        json.put("step", step / 1e6);
+        Map<String, Object> json = lanes.axis();
+        json.put("onlyLogsHaveTimes", onlyLogsHaveTimes);
         json.put("counts", counts);
-        json.put("slowest", Arrays.stream(slowest).mapToDouble(ReportSeries::ms).toArray());
+        json.put(
+                "slowest",
+                Arrays.stream(slowest).mapToDouble(PartitionLanes::ms).toArray());
         json.put("quantiles", Map.of("p50", quantile(Percentile.P50), "p99", quantile(Percentile.P99)));
-        json.put("partitions", partitions.keySet().stream().map(this::json).toList());
-        json.put("nodes", nodes.views(index.cluster().faults().all(), to));
-        json.put("instances", NodeStates.instances(index.cluster(), to));
+        json.put(
+                "partitions",
+                partitions.entrySet().stream()
+                        .map(drawn -> lanes.json(drawn.getKey(), states(drawn.getKey()), drawn.getValue().lag))
+                        .toList());
+        json.put("nodes", nodes.views(index.cluster().faults().all(), lanes.to()));
+        json.put("instances", NodeStates.instances(index.cluster(), lanes.to()));
         return json;
     }
 
@@ -252,86 +238,5 @@ final class ReportSeries implements HistoryVisitor {
                 .mapToObj(latencies::get)
                 .mapToDouble(sends -> sends == null ? -1 : ms(1000 * sends.getValueAtPercentile(percentile.percent())))
                 .toArray();
-    }
-
-    private Map<String, Object> json(String partition) {
-        PartitionSeries series = Objects.requireNonNull(partitions.get(partition));
-        var states = states(partition).stream()
-                .map(state -> List.of(ms(state.time), state.leader, state.epoch, state.isr))
-                .toList();
-        List<List<Object>> cuts = new ArrayList<>();
-        for (var truncation : replicas.truncations(partition)) {
-            var cause = truncation.cause();
-            cuts.add(List.of(ms(cause.timeNanos()), truncation.from(), truncation.to(), cause.text(), cause.broker()));
-        }
-        return Map.of(
-                "key",
-                partition,
-                "lag",
-                series.lag,
-                "states",
-                states,
-                "offsets",
-                offsets(partition),
-                "cuts",
-                cuts,
-                "requests",
-                logs.requests(partition).stream()
-                        .map(request -> List.of((double) request.ms(), request.leader(), request.isr()))
-                        .toList(),
-                "leaders",
-                leaders(partition));
-    }
-
-    /**
-     * Returns {@code [broker, epoch, from, to]} for each period in which a broker considered itself the leader. The
-     * period ends when the broker reports another epoch. A broker that was deposed without reporting it, for example
-     * because its replica was removed, is shown until its last response.
-     */
-    private List<List<Number>> leaders(String name) {
-        List<List<Number>> rows = new ArrayList<>();
-        Map<Integer, ReplicaReport> leading = new TreeMap<>();
-        Map<Integer, Long> lastSeen = new HashMap<>();
-        for (ReplicaReport report : replicas.of(name)) {
-            ReplicaReport start = leading.get(report.broker());
-            if (start != null && (!report.role().isEmpty() || report.epoch() > start.epoch())) {
-                rows.add(List.of(start.broker(), start.epoch(), ms(start.time()), ms(report.time())));
-                leading.remove(report.broker());
-            }
-            if (report.leads()) {
-                leading.put(report.broker(), report);
-            }
-            lastSeen.put(report.broker(), report.time());
-        }
-        List<LeaderState> states = states(name);
-        leading.forEach((broker, start) -> {
-            boolean deposed = states.stream().anyMatch(state -> state.epoch > start.epoch() && state.leader != broker);
-            rows.add(List.of(
-                    broker, start.epoch(), ms(start.time()), ms(deposed ? lastSeen.getOrDefault(broker, to) : to)));
-        });
-        return rows;
-    }
-
-    /**
-     * Returns {@code [time, broker, log end, high watermark]} for each election, truncation and missing response. Other
-     * reports are sampled once per bucket.
-     */
-    private List<List<Number>> offsets(String name) {
-        List<List<Number>> rows = new ArrayList<>();
-        Map<Integer, Long> due = new HashMap<>();
-        for (ReplicaReport report : replicas.of(name)) {
-            boolean truncation = report.truncatedTo() >= 0;
-            boolean decisive =
-                    truncation || report.logEnd() < 0 || !report.role().isEmpty();
-            if (decisive || report.time() >= due.getOrDefault(report.broker(), Long.MIN_VALUE)) {
-                due.put(report.broker(), report.time() + (decisive ? 0 : step));
-                rows.add(List.of(
-                        ms(report.time()),
-                        report.broker(),
-                        truncation ? report.truncatedTo() : report.logEnd(),
-                        report.highWatermark()));
-            }
-        }
-        return rows;
     }
 }

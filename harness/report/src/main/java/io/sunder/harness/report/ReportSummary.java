@@ -1,6 +1,6 @@
 package io.sunder.harness.report;
 
-import static io.sunder.harness.report.ReportSeries.ms;
+import static io.sunder.harness.report.PartitionLanes.ms;
 import static io.sunder.histories.verdict.Plurals.counted;
 
 import io.sunder.harness.cluster.incident.BrokerLogs;
@@ -36,7 +36,6 @@ import java.util.stream.Stream;
  * @param facts short texts such as the target and the seed
  * @param coverage which writes of the user's own clients were checked, and which were not
  * @param logFindings the losses and failures that added server logs show
- * @param onlyLogs whether there are server logs, and no history
  */
 record ReportSummary(
         String name,
@@ -49,8 +48,7 @@ record ReportSummary(
         List<String> facts,
         List<String> coverage,
         List<MechanismView> mechanisms,
-        List<String> logFindings,
-        boolean onlyLogs) {
+        List<String> logFindings) {
     /** The place of a broken invariant. The time is in milliseconds. */
     record CauseView(String kind, double at, String when) {}
 
@@ -61,7 +59,6 @@ record ReportSummary(
 
     static ReportSummary of(
             Verdict verdict, HistoryIndex index, List<ViolationGroup> signatures, List<String> clues, BrokerLogs logs) {
-        boolean onlyLogs = verdict.events() == 0 && logs.start().isPresent();
         Stream<String> clientLoss = verdict.clients().flatMap(ClientCoverage::firstLoss).stream();
         List<String> reasons = Stream.of(verdict.reasons().stream(), verdict.responsibility().stream(), clientLoss)
                 .flatMap(texts -> texts)
@@ -80,7 +77,7 @@ record ReportSummary(
                         .orElse(verdict.history()),
                 HtmlTemplates.tone(
                         verdict.outcome().json(), verdict.guarantees().hasAllowedDamage()),
-                sentence(onlyLogs ? logs.headline() : verdict.guarantees().headline()),
+                sentence(verdict.guarantees().headline()),
                 verdict.requirements().toString(),
                 reasons,
                 clues,
@@ -92,15 +89,18 @@ record ReportSummary(
                                 clients.limits().stream().map(limit -> "Not checked: " + limit)))
                         .toList(),
                 mechanisms(verdict, signatures),
-                logs.describeFindings(MAX_FINDINGS_OF_A_KIND).values().stream()
-                        .flatMap(List::stream)
-                        .map(ReportSummary::sentence)
-                        .toList(),
-                onlyLogs);
+                findingsOf(logs));
+    }
+
+    static List<String> findingsOf(BrokerLogs logs) {
+        return logs.describeFindings(MAX_FINDINGS_OF_A_KIND).values().stream()
+                .flatMap(List::stream)
+                .map(ReportSummary::sentence)
+                .toList();
     }
 
     /** Capitalizes the first word, unless it is a name such as {@code orders-0}. */
-    private static String sentence(String text) {
+    static String sentence(String text) {
         return text.matches("(?s)[a-z]+ .*") ? Character.toUpperCase(text.charAt(0)) + text.substring(1) : text;
     }
 

@@ -1,6 +1,6 @@
 package io.sunder.harness.report;
 
-import static io.sunder.harness.report.ReportSeries.ms;
+import static io.sunder.harness.report.PartitionLanes.ms;
 
 import io.sunder.harness.cluster.evidence.ReplicaDump;
 import io.sunder.harness.cluster.incident.BrokerLogs;
@@ -29,13 +29,11 @@ import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.ImpactText;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -45,11 +43,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Renders {@code report.html}, the self-contained HTML report of a run. Text and tables are plain HTML; scripts
@@ -72,8 +67,6 @@ public final class RunReport {
             "diagram.js",
             "followers.js",
             "run.js");
-
-    private static final List<String> STYLES = List.of("run.css", "diagram.css");
 
     private final Verdict verdict;
     private final HistoryIndex index;
@@ -119,10 +112,7 @@ public final class RunReport {
         trace = preparation.view(verdict, partitions, index, checked.trace());
         omissions.addAll(records.omissions());
         logs.notes().forEach(note -> omissions.add(note + "."));
-        if (partitions.size() < all.size()) {
-            omissions.add("Leaders, offsets and lag are shown for " + partitions.size() + " of " + all.size()
-                    + " partitions, those with anomalies first.");
-        }
+        hidden(all).ifPresent(omissions::add);
     }
 
     private static List<Findings> bySeverity(Verdict verdict) {
@@ -153,8 +143,16 @@ public final class RunReport {
         return all;
     }
 
-    static List<String> shown(Set<String> partitions) {
+    static List<String> shown(Collection<String> partitions) {
         return partitions.stream().limit(MAX_PARTITIONS).toList();
+    }
+
+    /** Returns a sentence if there are more partitions than are {@linkplain #shown shown}. */
+    static Optional<String> hidden(Collection<String> partitions) {
+        return partitions.size() <= MAX_PARTITIONS
+                ? Optional.empty()
+                : Optional.of("Leaders, offsets and lag are shown for " + MAX_PARTITIONS + " of " + partitions.size()
+                        + " partitions, those with anomalies first.");
     }
 
     /**
@@ -273,17 +271,12 @@ public final class RunReport {
         model.put("tables", tables());
         model.put("subject", subject);
         model.put("inRun", inRun);
-        model.put("commands", summary.onlyLogs() ? List.of() : commands(run.isPresent() && !files.isEmpty()));
-        model.put("files", summary.onlyLogs() ? List.of() : files);
+        model.put("commands", commands(run.isPresent() && !files.isEmpty()));
+        model.put("files", files);
         model.put("trace", trace.read());
-        model.put("data", data(outages));
         model.put("thinned", omissions);
-        model.put("runStyle", HtmlTemplates.chartLibrary("dist/uPlot.min.css") + concatenate(STYLES));
-        model.put(
-                "script",
-                "/*\n" + HtmlTemplates.chartLibrary("LICENSE") + "\n*/\n"
-                        + HtmlTemplates.chartLibrary("dist/uPlot.iife.min.js") + concatenate(SCRIPTS));
-        return HtmlTemplates.render("run", verdict.outcome().json() + ": " + summary.name(), model);
+        return HtmlTemplates.renderTimeline(
+                "run", verdict.outcome().json() + ": " + summary.name(), model, data(outages), SCRIPTS);
     }
 
     /** Returns the findings, and those that the verdict omits as consequences of others. */
@@ -313,10 +306,6 @@ public final class RunReport {
                 result.guarantee() == Guarantee.AVAILABILITY,
                 "evidence",
                 evidence.toList());
-    }
-
-    private static String concatenate(List<String> resources) {
-        return resources.stream().map(HtmlTemplates::resource).collect(Collectors.joining("\n"));
     }
 
     /**
@@ -464,8 +453,8 @@ public final class RunReport {
         }
     }
 
-    /** Returns the data as gzipped JSON in Base64, which is a fifth of the size and cannot close its script element. */
-    private String data(List<Outage> outages) throws IOException {
+    /** Returns the data for the scripts. */
+    private Map<String, Object> data(List<Outage> outages) throws IOException {
         Map<String, Object> data = series.json();
         index.header()
                 .flatMap(HistoryHeader::started)
@@ -484,10 +473,6 @@ public final class RunReport {
         data.put("records", records.json());
         double[] moments = allExtents().limit(100).mapToDouble(ExtentView::at).toArray();
         data.put("lines", ReportLogs.lines(run, logs, moments, omissions::add));
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (OutputStream out = new GZIPOutputStream(bytes)) {
-            JsonMapper.shared().writeValue(out, data);
-        }
-        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+        return data;
     }
 }

@@ -4,7 +4,7 @@
 //
 // To add a tab:
 //   1. Add <section id="NAME" data-tab="Title"> to #tabs in run.html. The first one with data-default is open at the start.
-//   2. Add its script, and its style sheet if any, to SCRIPTS and STYLES in RunReport, and its data to RunReport.data.
+//   2. Add its script, and its style sheet if any, to RunReport.SCRIPTS and HtmlTemplates.renderTimeline, and its data to RunReport.data.
 //   3. In the script, call report.tab('NAME', panel => { ...; return changed => { ... }; }).
 //
 // <a href="#NAME" data-at="1200" data-partition="orders-0"> opens a tab, or the tab that contains NAME; both attributes are optional and change the selection.

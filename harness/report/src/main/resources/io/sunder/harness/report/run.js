@@ -1,10 +1,13 @@
 
 // Starts the run report: loads the data that RunReport provides, and selects the first violation. Also has the smallest tabs.
 
+/** The data that a report of server logs alone does not have. */
+const WITHOUT_HISTORY = {records: [], findings: [], faults: [], outages: [], nodes: [], instances: [], slowest: [], diagram: {findings: []}};
+
 async function load() {
   const text = atob(byId('data').textContent);
   const bytes = new Uint8Array(text.length).map((_, i) => text.charCodeAt(i));
-  const data = await new Response(new Response(bytes).body.pipeThrough(new DecompressionStream('gzip'))).json();
+  const data = {...WITHOUT_HISTORY, ...await new Response(new Response(bytes).body.pipeThrough(new DecompressionStream('gzip'))).json()};
   const step = ([client, at, offset]) => at === undefined ? null : {client, at, offset};
   data.records = data.records.map(([key, value, numbers, outcome, error, reads, ...steps]) => {
     const [sent, completed, firstRead, lastRead] = steps.map(step);

@@ -340,6 +340,20 @@ class BrokerLogsTest {
         assertThat(partition.at("/cuts/0").toString()).startsWith("[7500.0,25,20,\"broker 0 truncated stock-0");
     }
 
+    @Test
+    void theReportOfLogsAloneHasTheirTimelineAndNoGuarantees() throws IOException {
+        BrokerLogs logs = read(file("a.log", ELECTED), file("b.log", DEPOSED.replaceAll("(,\\d+)]", "$1+02:00]")));
+
+        String page = Files.readString(ReportFile.write(logs, folder.resolve("logs.html")));
+
+        assertThat(page)
+                .contains("data-tone=\"unknown\"", "truncated 25 \u2192 20")
+                .doesNotContain("id=\"guarantees\"");
+        JsonNode data = data(page);
+        assertThat(data.at("/partitions/0/cuts/0/2").asLong()).isEqualTo(20);
+        assertThat(data.get("lines").size()).isEqualTo(logs.lines().size()).isPositive();
+    }
+
     private static JsonNode data(String page) throws IOException {
         String tag = "type=\"application/gzip\">";
         int from = page.indexOf(tag) + tag.length();
