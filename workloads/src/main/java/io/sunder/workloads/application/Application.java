@@ -5,8 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 
 /** A Kafka application under test, as far as the scenario, the faults and a simulation depend on it. */
 public interface Application {
@@ -82,20 +80,6 @@ public interface Application {
     /** Returns how each service and each program is started. */
     List<Launch> launches();
 
-    /** Returns the variables of the application, and then those of each service and program. */
-    List<Map<String, String>> environments();
-
-    /** Returns the headers of each generated input. */
-    List<Map<String, String>> headers();
-
     /** Returns the input files. */
     List<Path> files();
-
-    /**
-     * Returns a copy with other commands and variables, for example to mask secrets.
-     *
-     * @param command gets the description of a setting, and its command or URL
-     * @param variables gets each environment, and the headers of HTTP requests
-     */
-    Application replacing(BiFunction<String, String, String> command, UnaryOperator<Map<String, String>> variables);
 }

@@ -1,6 +1,7 @@
 package io.sunder.harness.scenario;
 
 import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.yaml.SecretSettings;
@@ -20,11 +21,10 @@ public final class ScenarioSecrets {
     /** Returns the scenario as its saved files have it. */
     public static Scenario masked(Scenario scenario) {
         WorkloadSettings workload = scenario.workload();
-        WorkloadSettings masked = workload.application()
-                .map(application -> application.replacing(
-                        (setting, command) -> SecretSettings.maskedText(command), SecretSettings::masked))
-                .map(workload::withApplication)
-                .orElse(workload);
+        WorkloadSettings masked = workload;
+        for (WorkloadProvider provider : Extensions.of(WorkloadProvider.class)) {
+            masked = provider.masked(masked);
+        }
         return new Scenario(
                 scenario.name(),
                 scenario.about(),
@@ -63,16 +63,7 @@ public final class ScenarioSecrets {
         if (SecretSettings.isMasked(workload.get(Workload.CLIENT))) {
             missing.add("a part of its workload's 'client'");
         }
-        workload.application().ifPresent(application -> {
-            application.environments().stream()
-                    .flatMap(variables -> SecretSettings.missing(variables).stream())
-                    .forEach(name -> missing.add(name + " (in its workload's 'env')"));
-            application.headers().stream()
-                    .flatMap(headers -> SecretSettings.missing(headers).stream())
-                    .forEach(name -> missing.add(name + " (in the 'headers' of its workload's input)"));
-            SecretSettings.missing(application.commands())
-                    .forEach(key -> missing.add("a part of its workload's '" + key + "'"));
-        });
+        Extensions.of(WorkloadProvider.class).forEach(provider -> missing.addAll(provider.missingSecrets(workload)));
         scenario.topics()
                 .forEach(topic -> SecretSettings.missing(topic.config())
                         .forEach(name -> missing.add(name + " (in its topic " + topic.name() + ")")));

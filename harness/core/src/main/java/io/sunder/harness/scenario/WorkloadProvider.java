@@ -27,6 +27,12 @@ public interface WorkloadProvider extends Extension {
     /** Returns what the workload's own keys do outside the run; nothing for the settings of another workload. */
     List<Privilege> privileges(WorkloadSettings settings);
 
+    /** Returns a copy with the secrets in the workload's own keys masked, or the settings of another workload. */
+    WorkloadSettings masked(WorkloadSettings settings);
+
+    /** Returns a phrase for each masked secret in those keys, such as {@code TOKEN (in its workload's 'env')}. */
+    List<String> missingSecrets(WorkloadSettings settings);
+
     /** Returns the topics that a {@code workload} needs. The value may be invalid, or describe another workload. */
     List<String> topicsOf(YamlValue workload);
 }

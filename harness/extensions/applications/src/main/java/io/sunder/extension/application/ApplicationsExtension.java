@@ -6,6 +6,7 @@ import io.sunder.extension.application.fault.InstanceTemplates;
 import io.sunder.extension.application.run.ApplicationPart;
 import io.sunder.extension.application.scenario.ApplicationParser;
 import io.sunder.extension.application.scenario.ApplicationPrivileges;
+import io.sunder.extension.application.scenario.ApplicationSecrets;
 import io.sunder.extension.application.scenario.ApplicationSyntax;
 import io.sunder.extension.application.scenario.ApplicationWriter;
 import io.sunder.extension.application.workload.ApplicationSpec;
@@ -68,6 +69,19 @@ public final class ApplicationsExtension
     @Override
     public List<Privilege> privileges(WorkloadSettings settings) {
         return ApplicationSpec.of(settings).map(ApplicationPrivileges::of).orElse(List.of());
+    }
+
+    @Override
+    public WorkloadSettings masked(WorkloadSettings settings) {
+        return ApplicationSpec.of(settings)
+                .map(ApplicationSecrets::masked)
+                .map(settings::withApplication)
+                .orElse(settings);
+    }
+
+    @Override
+    public List<String> missingSecrets(WorkloadSettings settings) {
+        return ApplicationSpec.of(settings).map(ApplicationSecrets::missing).orElse(List.of());
     }
 
     @Override

@@ -110,7 +110,7 @@ public record ApplicationSpec(
                 .toList();
     }
 
-    @Override
+    /** Returns the variables of the application, and then those of each service and program. */
     public List<Map<String, String>> environments() {
         return Stream.concat(Stream.of(environment), launches().stream().map(Launch::environment))
                 .toList();
@@ -135,14 +135,6 @@ public record ApplicationSpec(
     }
 
     @Override
-    public List<Map<String, String>> headers() {
-        return inputs.stream()
-                .flatMap(input ->
-                        input.source() instanceof Input.Template given ? Stream.of(given.headers()) : Stream.empty())
-                .toList();
-    }
-
-    @Override
     public List<Path> files() {
         return inputs.stream()
                 .flatMap(input -> input.source() instanceof Input.File file ? Stream.of(file.path()) : Stream.empty())
@@ -150,7 +142,12 @@ public record ApplicationSpec(
                 .toList();
     }
 
-    @Override
+    /**
+     * Returns a copy with other commands and variables, for example to mask secrets.
+     *
+     * @param command gets the description of a setting, and its command or URL
+     * @param variables gets each environment, and the headers of HTTP requests
+     */
     public ApplicationSpec replacing(
             BiFunction<String, String, String> command, UnaryOperator<Map<String, String>> variables) {
         BiFunction<String, Launch, Launch> launch = (owner, given) -> new Launch(
