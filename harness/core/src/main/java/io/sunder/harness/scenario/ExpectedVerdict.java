@@ -20,12 +20,11 @@ import java.util.stream.Collectors;
 /**
  * The result with which a run of a scenario passes.
  *
- * @param verdict {@code valid}, {@code invalid} or {@code unknown}
  * @param anomalies if not empty, an invalid run must have a violation that one of these selects, and no other
  */
-public record ExpectedVerdict(String verdict, Set<AnomalySelector> anomalies) {
+public record ExpectedVerdict(Outcome outcome, Set<AnomalySelector> anomalies) {
     /** The default. */
-    public static final ExpectedVerdict VALID = new ExpectedVerdict("valid", Set.of());
+    public static final ExpectedVerdict VALID = new ExpectedVerdict(Outcome.VALID, Set.of());
 
     private static final String INVALID = "invalid";
 
@@ -42,14 +41,9 @@ public record ExpectedVerdict(String verdict, Set<AnomalySelector> anomalies) {
         anomalies = AnomalySelector.sorted(anomalies);
     }
 
-    /** Returns the {@link #verdict} as an outcome. */
-    public Outcome outcome() {
-        return Outcome.valueOf(verdict.toUpperCase(Locale.ROOT));
-    }
-
     /** Returns whether any violation is expected, whatever its anomaly. */
     public boolean acceptsAll() {
-        return outcome() == Outcome.INVALID && anomalies.isEmpty();
+        return outcome == Outcome.INVALID && anomalies.isEmpty();
     }
 
     /** Returns whether a violation with this anomaly is expected. */
@@ -60,18 +54,18 @@ public record ExpectedVerdict(String verdict, Set<AnomalySelector> anomalies) {
     /** Returns a text such as {@code invalid} or {@code durability or duplicate}. */
     public String describe() {
         return anomalies.isEmpty()
-                ? verdict
+                ? outcome.json()
                 : anomalies.stream().map(AnomalySelector::json).collect(Collectors.joining(" or "));
     }
 
     /** Parses a value that has the {@link #SYNTAX}. */
     static ExpectedVerdict parse(YamlValue expect) {
         if (!expect.isMap()) {
-            return new ExpectedVerdict(expect.text(), Set.of());
+            return new ExpectedVerdict(Outcome.valueOf(expect.text().toUpperCase(Locale.ROOT)), Set.of());
         }
         List<YamlValue> names = expect.entries(INVALID).required(INVALID).list();
         return new ExpectedVerdict(
-                INVALID, names.stream().map(ExpectedVerdict::anomaly).collect(Collectors.toSet()));
+                Outcome.INVALID, names.stream().map(ExpectedVerdict::anomaly).collect(Collectors.toSet()));
     }
 
     static Syntax anomalySyntax() {
@@ -85,7 +79,7 @@ public record ExpectedVerdict(String verdict, Set<AnomalySelector> anomalies) {
     /** Returns the value that {@link #parse} reads. */
     Object toYaml() {
         return anomalies.isEmpty()
-                ? verdict
+                ? outcome.json()
                 : Map.of(INVALID, anomalies.stream().map(AnomalySelector::json).toList());
     }
 }

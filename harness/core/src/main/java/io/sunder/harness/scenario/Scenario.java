@@ -247,11 +247,6 @@ public record Scenario(
         public static final int UNLIMITED_TRACE = Integer.MAX_VALUE;
     }
 
-    /** Returns the expected verdict: {@code valid}, {@code invalid} or {@code unknown}. */
-    public String expect() {
-        return expected.verdict();
-    }
-
     /** Returns whether a run needs a runtime for its nodes, as it does unless the target is an existing cluster. */
     public boolean startsNodes() {
         return !namedTarget.isExistingCluster();

@@ -17,6 +17,7 @@ import io.sunder.harness.scenario.Scenario.Limits;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.Percentile;
 import io.sunder.histories.history.read.TextFile;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.nio.file.Path;
@@ -117,7 +118,7 @@ public final class ScenarioFile {
         var topics = errors.read(() -> TopicSpec.parse(root, topicList, required, cluster));
         var expect = errors.read(() -> ExpectedVerdict.parse(file.required("expect")));
         var workload = errors.read(
-                () -> workload(file, expect.map(ExpectedVerdict::verdict).orElse("invalid")));
+                () -> workload(file, expect.map(ExpectedVerdict::outcome).orElse(Outcome.INVALID)));
         Optional<YamlValue> faults = file.unchecked("faults");
         // Random faults are spread over the time limit, so a run with a nemesis cannot end with its steps.
         boolean endsWithSteps = faults.filter(ScheduleReader::hasSteps).isPresent()
@@ -173,7 +174,7 @@ public final class ScenarioFile {
         return new Entries(file.owner(), file.syntax(), entries);
     }
 
-    private static WorkloadSettings workload(Entries file, String expected) {
+    private static WorkloadSettings workload(Entries file, Outcome expected) {
         return file.find("workload")
                 .map(workload -> WorkloadParser.parse(workload, expected))
                 .orElseGet(() -> WorkloadSettings.of(Workload.byDefault()));

@@ -14,6 +14,7 @@ import io.sunder.harness.io.yaml.ScalarSyntax;
 import io.sunder.harness.io.yaml.Syntax;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import io.sunder.workloads.workload.GroupWorkload;
@@ -113,7 +114,7 @@ public final class WorkloadParser {
     }
 
     /** Parses a value that has the {@link #SYNTAX}. {@code expected} is the scenario's expected verdict. */
-    static WorkloadSettings parse(YamlValue value, String expected) {
+    static WorkloadSettings parse(YamlValue value, Outcome expected) {
         Map<String, YamlValue> entries = value.map();
         WorkloadSettings settings = WorkloadSettings.of(ALL.stream()
                 .filter(workload ->
@@ -143,7 +144,7 @@ public final class WorkloadParser {
         requireConsistentMembers(settings, entries);
         // Prevents a deliberate client error from being mistaken for a broker bug.
         if (settings.kind().mistake(settings).filter(Mistake::makesRunsInvalid).isPresent()
-                && !expected.equals("invalid")) {
+                && expected != Outcome.INVALID) {
             throw Objects.requireNonNull(entries.get("misbehave"))
                     .error("clients that misbehave on purpose make a run invalid; 'expect: invalid' was expected");
         }

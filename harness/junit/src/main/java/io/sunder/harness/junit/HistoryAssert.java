@@ -51,7 +51,7 @@ public final class HistoryAssert {
     }
 
     private HistoryAssert hasOutcome(Outcome outcome) {
-        ExpectedVerdict expected = new ExpectedVerdict(outcome.json(), Set.of());
+        ExpectedVerdict expected = new ExpectedVerdict(outcome, Set.of());
         require(List.of(actual.criterion(expected)));
         actual.outcomeAsserted(expected);
         return this;

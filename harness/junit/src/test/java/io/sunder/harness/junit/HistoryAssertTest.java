@@ -19,6 +19,7 @@ import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -133,7 +134,8 @@ class HistoryAssertTest {
             """)
     void theAutomaticCheckComparesTheRunWithWhatIsExpected(
             String name, String verdict, AnomalyKind kind, Result result) {
-        ExpectedVerdict expected = new ExpectedVerdict(verdict, kind == null ? Set.of() : Set.of(kind));
+        ExpectedVerdict expected = new ExpectedVerdict(
+                Outcome.valueOf(verdict.toUpperCase(Locale.ROOT)), kind == null ? Set.of() : Set.of(kind));
 
         assertEquals(result, history(name).criterion(expected).result());
     }

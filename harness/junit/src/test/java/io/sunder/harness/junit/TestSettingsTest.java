@@ -66,10 +66,10 @@ class TestSettingsTest {
 
         assertEquals(
                 "invalid",
-                new TestRun(settings, false, Console.silent()).expected().verdict());
+                new TestRun(settings, false, Console.silent()).expected().describe());
         assertEquals(
                 "invalid",
-                new TestRun(settings, true, Console.silent()).expected().verdict());
+                new TestRun(settings, true, Console.silent()).expected().describe());
     }
 
     @SunderTest(

@@ -21,6 +21,7 @@ import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -86,8 +87,8 @@ class DecisionTest {
 
     private static ExpectedVerdict expected(String text) {
         return AnomalySelector.named(text)
-                .map(selector -> new ExpectedVerdict("invalid", Set.of(selector)))
-                .orElseGet(() -> new ExpectedVerdict(text, Set.of()));
+                .map(selector -> new ExpectedVerdict(Outcome.INVALID, Set.of(selector)))
+                .orElseGet(() -> new ExpectedVerdict(Outcome.valueOf(text.toUpperCase(Locale.ROOT)), Set.of()));
     }
 
     private static ViolationGroup group(String anomaly, String partition, boolean recognized) {

@@ -40,7 +40,7 @@ class DefectScenariosTest {
             assertTrue(byScenario.containsKey(name), name);
             Scenario scenario = ScenarioFile.parse(name, defect.scenarioText().orElseThrow());
             assertEquals("target-broker", scenario.namedTarget().name(), name);
-            assertEquals("valid", scenario.expect(), name);
+            assertEquals("valid", scenario.expected().describe(), name);
             assertFalse(scenario.cluster().properties().containsKey("sunder.defect"), name);
         }
     }

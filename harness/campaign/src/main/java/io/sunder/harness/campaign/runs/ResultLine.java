@@ -141,7 +141,7 @@ public record ResultLine(
                 .collect(Collectors.toSet());
         return new RunSummary(
                 new RunKey(line.scenario, line.seed),
-                new ExpectedVerdict(line.expected.json(), anomalies),
+                new ExpectedVerdict(line.expected, anomalies),
                 line.outcome(json),
                 line.seconds.doubleValue(),
                 line.folder,

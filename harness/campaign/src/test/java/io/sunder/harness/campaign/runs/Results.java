@@ -90,7 +90,7 @@ public final class Results {
     public static RunSummary control(long seed, Status status) {
         return new RunSummary(
                 new RunKey("control", seed),
-                new ExpectedVerdict("invalid", Set.of()),
+                new ExpectedVerdict(Outcome.INVALID, Set.of()),
                 status.outcome("twice", Map.of("duplicate", 1L)),
                 10,
                 "",

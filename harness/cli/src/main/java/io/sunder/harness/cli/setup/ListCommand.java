@@ -159,7 +159,9 @@ public final class ListCommand implements Runnable {
     private static String describeScenario(String name) {
         Scenario scenario = ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
         return firstSentence(scenario.about())
-                + (scenario.expect().equals(Outcome.VALID.json()) ? "" : " Expected: " + scenario.expect() + ".")
+                + (scenario.expected().outcome() == Outcome.VALID
+                        ? ""
+                        : " Expected: " + scenario.expected().outcome().json() + ".")
                 + (scenario.needsSimulation() ? " Needs --runtime simulation." : "");
     }
 

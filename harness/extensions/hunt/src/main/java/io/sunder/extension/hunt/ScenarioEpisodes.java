@@ -258,7 +258,7 @@ final class ScenarioEpisodes implements Episodes {
                 .with("time-limit", limit)
                 .with("after-last-heal", LOAD_AFTER_LAST_HEAL)
                 .adding("require", replacesSettings ? Requirements.CONTRACT.written() : List.of())
-                .with("expect", ExpectedVerdict.VALID.verdict())
+                .with("expect", ExpectedVerdict.VALID.describe())
                 .compile();
     }
 

@@ -171,7 +171,7 @@ class ReferenceCampaignTest {
                 RunDirectory.create(attempt.settings().store(), attempt.key().scenario(), Instant.now());
         return new RunSummary(
                 attempt.key(),
-                new ExpectedVerdict("valid", expected),
+                new ExpectedVerdict(Outcome.VALID, expected),
                 outcome,
                 0,
                 run.path().toString(),
