@@ -239,7 +239,9 @@ public record HistoryHeader(
     public static HistoryHeader ofJson(JsonNode node) {
         JsonNode format = node.get("format");
         if (format == null || !format.isString() || !format.asString().equals(FORMAT)) {
-            throw new IllegalArgumentException("the header's format must be \"" + FORMAT + "\", found " + format);
+            boolean later = format != null && format.asString("").matches("sunder-history/([2-9]|[1-9]\\d+)");
+            throw new IllegalArgumentException("the header's format must be \"" + FORMAT + "\", found " + format
+                    + (later ? ", of a later version of Sunder; upgrade Sunder" : ""));
         }
         StrictJson.rejectMisspelt(node, "the header", DECIDING_FIELDS);
         Contract contract = contract(node);

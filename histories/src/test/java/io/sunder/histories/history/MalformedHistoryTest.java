@@ -123,7 +123,8 @@ class MalformedHistoryTest {
                         "expected a list of micro-operations",
                         INVOKE.replace("[['send','a',10]]", "7")),
                 json("a send with too many parts", 1, "too many elements", INVOKE.replace("10]", "10,11]")),
-                json("a header of another format", 1, "format must be", "{'format':'sunder-history/9'}\n"),
+                json("a header of another format", 1, "format must be", "{'format':'other/1'}\n"),
+                json("a header of a later version", 1, "a later version of Sunder", "{'format':'sunder-history/9'}\n"),
                 json(
                         "an invalid contract",
                         1,
