@@ -30,7 +30,7 @@ public final class GuaranteesJson {
     private record Entry(
             Status status, String summary, @OmittedIfEmpty List<Gap> notChecked) {}
 
-    /** Adds the {@link Fields} to an object. */
+    /** Adds {@code headline}, {@code guarantees} and the other components of {@code Fields} to an object. */
     public static void write(Guarantees all, ObjectNode parent) {
         Map<String, ObjectNode> entries = new LinkedHashMap<>();
         for (GuaranteeResult result : all.results()) {

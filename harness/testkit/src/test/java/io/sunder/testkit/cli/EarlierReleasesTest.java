@@ -3,14 +3,19 @@ package io.sunder.testkit.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.ResultLine;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.cli.Invocation;
 import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.io.files.FolderKind;
+import io.sunder.harness.io.files.Ownership;
+import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Test;
@@ -18,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Opens folders that earlier releases have written. Each release has a directory, named after its commit. */
 class EarlierReleasesTest {
@@ -103,13 +110,70 @@ class EarlierReleasesTest {
         assertThat(run().resolve("report.html")).hasContent("the stored report");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {FIRST, SECOND})
+    void aBaselineStillAcceptsTheFindingsOfItsRun(String release) throws IOException {
+        copy(release);
+        Invocation.of(directory, "baseline add " + run() + " --ticket OURS-2 --file ~sunder-baseline.yaml")
+                .expect(ExitCode.VALID, "already matches OURS-1", "nothing was added");
+
+        Invocation.of(directory, "merge ~campaign --baseline ~sunder-baseline.yaml --folder ~merged");
+
+        assertThat(new ResultFile(directory.resolve("merged")).latest())
+                .filteredOn(result -> result.key().scenario().equals("claimed"))
+                .singleElement()
+                .matches(RunSummary::hasOnlyKnownFindings);
+    }
+
     @Test
-    void aHuntIsMerged() throws IOException {
-        copy(FIRST);
+    void aNewBaselineNamesItsVersionAndIsPrintedWhole() throws IOException {
+        copy(SECOND);
+        Invocation added = Invocation.of(directory, "baseline add " + run() + " --ticket A-1 --force --file ~new.yaml");
+
+        added.expect(ExitCode.VALID, Files.readString(directory.resolve("new.yaml")), "format: sunder-baseline/1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FIRST, SECOND})
+    void anAssessmentHasValidScenariosAndItsFolderIsUsedAgain(String release) throws IOException {
+        copy(release);
+        Path folder = directory.resolve("assessment");
+        try (Stream<Path> files = Files.list(folder.resolve("scenarios"))) {
+            assertThat(files.map(file -> ScenarioFile.parse(file.toString(), ScenarioFile.text(file))))
+                    .isNotEmpty()
+                    .allSatisfy(scenario -> assertThat(scenario.faults()).isNotEmpty());
+        }
+
+        Ownership.claim(folder, FolderKind.ASSESSMENT, List.of());
+
+        assertThat(folder.resolve("sunder-folder.txt")).content().contains("assess");
+    }
+
+    @ParameterizedTest
+    @CsvSource({FIRST + ", 1", SECOND + ", 2"})
+    void aHuntIsMerged(String release, int episodes) throws IOException {
+        copy(release);
+
         assertThat(Invocation.of(directory, "merge ~hunt --folder ~merged").output())
-                .contains("1 episode")
+                .contains(episodes + " episode")
                 .doesNotContain("unfinished");
-        assertThat(new ResultFile(directory.resolve("merged")).latest()).hasSize(1);
+        assertThat(new ResultFile(directory.resolve("merged")).latest()).hasSize(episodes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"campaign", "hunt", "shrink"})
+    void aResultIsWrittenAgainWithTheSameFields(String folder) throws IOException {
+        copy(SECOND);
+        Path journal = directory.resolve(folder).resolve("results.jsonl");
+        List<JsonNode> stored = Files.readAllLines(journal).stream()
+                .map(JsonMapper.shared()::readTree)
+                .toList();
+
+        assertThat(new ResultFile(directory.resolve(folder)).read())
+                .map(result ->
+                        JsonMapper.shared().readTree(ResultLine.toJson(result).toString()))
+                .isNotEmpty()
+                .isEqualTo(stored);
     }
 
     @ParameterizedTest

@@ -88,7 +88,7 @@ public record RunSummary(
         return outcome instanceof RunOutcome.Checked checked && checked.verdict() == verdict;
     }
 
-    /** Returns the word for the outcome in files and messages: the verdict, or {@value #HARNESS_ERROR}. */
+    /** Returns the word for the outcome in files and messages: the verdict, or {@code harness-error}. */
     public String status() {
         return switch (outcome) {
             case RunOutcome.Checked checked -> checked.verdict().json();

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One thing that triage has learned about a run. {@link RunFindings#of} combines the records of a run. */
+/** One thing that triage has learned about a run. {@link RunSummary#findings} combines the records of a run. */
 public sealed interface TriageRecord {
 
     /** How far triage has come with shrinking and confirming a run. */

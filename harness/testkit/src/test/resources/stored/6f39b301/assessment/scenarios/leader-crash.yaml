@@ -1,0 +1,38 @@
+# The leader's process is killed while its last records are on their way to the followers.
+name: leader-crash
+target: kafka:4.4.0
+brokers: 3
+controllers: 3
+defaults: kafka
+properties: {broker.rack@1: zone-a, broker.rack@2: zone-b, broker.rack@3: zone-c, default.replication.factor: '3', min.insync.replicas: '2', offsets.topic.num.partitions: '1',
+  process.roles: 'broker,controller'}
+topics:
+- name: payments
+  partitions: 1
+  replication-factor: 3
+  replicas:
+  - [1, 2, 3]
+workload:
+  name: group
+  producers: 1
+  consumers: 1
+  end-offset-readers: 0
+  rate: 50
+  record-size: 100
+  random-percent: 50
+  producer: {acks: '1', linger.ms: '5'}
+  stay: 0ms
+time-limit: 120s
+after-last-heal: 5s
+recovery-limit: 360s
+min-acknowledged: 100
+unavailable-limit: 1s
+seed: 1
+faults:
+- id: in-flight
+  at: 4s
+  stall: {from: followers(payments-0), to: leader(payments-0)}
+  for: 3s
+  optional: true
+- {id: crash, at: 4.3s, kill: leader(payments-0), restart-after: 25s}
+expect: valid

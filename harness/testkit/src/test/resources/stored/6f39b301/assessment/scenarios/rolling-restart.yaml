@@ -1,0 +1,37 @@
+# All nodes are restarted one by one, each after the previous one has caught up.
+name: rolling-restart
+target: kafka:4.4.0
+brokers: 3
+controllers: 3
+defaults: kafka
+properties: {broker.rack@1: zone-a, broker.rack@2: zone-b, broker.rack@3: zone-c, default.replication.factor: '3', min.insync.replicas: '2', offsets.topic.num.partitions: '1',
+  process.roles: 'broker,controller'}
+topics:
+- name: payments
+  partitions: 1
+  replication-factor: 3
+  replicas:
+  - [1, 2, 3]
+workload:
+  name: group
+  producers: 1
+  consumers: 1
+  end-offset-readers: 0
+  rate: 50
+  record-size: 100
+  random-percent: 50
+  producer: {acks: '1', linger.ms: '5'}
+  stay: 0ms
+time-limit: 600s
+after-last-heal: 5s
+recovery-limit: 360s
+min-acknowledged: 100
+unavailable-limit: 1s
+seed: 1
+faults:
+- id: roll
+  at: 4s
+  rolling-restart:
+    nodes: [1, 2, 3]
+    each-within: 60s
+expect: valid

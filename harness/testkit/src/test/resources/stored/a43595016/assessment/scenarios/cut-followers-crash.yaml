@@ -1,0 +1,41 @@
+# The followers cannot reach the leader, and leave the ISR. Then the leader is killed.
+name: cut-followers-crash
+target: kafka:4.4.0
+brokers: 3
+controllers: 3
+defaults: kafka
+properties: {broker.rack@1: zone-a, broker.rack@2: zone-b, broker.rack@3: zone-c, default.replication.factor: '3', min.insync.replicas: '2', offsets.topic.num.partitions: '1',
+  process.roles: 'broker,controller', transaction.state.log.num.partitions: '1'}
+topics:
+- name: payments
+  partitions: 1
+  replication-factor: 3
+  replicas:
+  - [1, 2, 3]
+workload:
+  name: group
+  producers: 1
+  consumers: 1
+  end-offset-readers: 0
+  rate: 50
+  record-size: 100
+  random-percent: 50
+  producer: {acks: '1', linger.ms: '5'}
+  stay: 0ms
+time-limit: 120s
+after-last-heal: 5s
+recovery-limit: 360s
+min-acknowledged: 100
+unavailable-limit: 1s
+seed: 1
+require: [contract]
+faults:
+- id: cut
+  at: 4s
+  cut: {from: followers(payments-0), to: leader(payments-0)}
+  for: 55s
+- id: crash
+  when: {isr-shrunk: payments-0, delay: 5s}
+  kill: leader(payments-0)
+  restart-after: 15s
+expect: valid
