@@ -33,8 +33,9 @@ public final class Adaptation {
      */
     public static Scenario of(Scenario scenario, Consumer<String> notes) {
         Capabilities cluster = ScenarioCapabilities.of(scenario);
-        ScenarioDocument edited = remedy(scenario.inFull(), Validation.ofCluster(scenario, cluster), notes);
-        Scenario nodes = withoutFaults(edited);
+        ScenarioDocument full = scenario.inFull();
+        ScenarioDocument edited = remedy(full, Validation.ofCluster(scenario, cluster), notes);
+        Scenario nodes = edited.equals(full) ? scenario : withoutFaults(edited);
         int written = nodes.cluster().brokers();
         Map<String, String> properties = nodes.cluster().properties();
         int brokers = cluster.target()
@@ -52,6 +53,11 @@ public final class Adaptation {
                     new WorkloadSettings(Workload.byDefault(), nodes.workload().values()));
         }
         List<FaultSpec> faults = supportedFaults(scenario, ScenarioCapabilities.of(nodes), notes);
+        if (edited.equals(full)
+                && faults.equals(scenario.faults())
+                && new RunParts().validate(scenario, cluster).isEmpty()) {
+            return scenario;
+        }
         edited = edited.withSchedule(
                 scenario.schedule().withFaults(faults), scenario.limits().time());
         Scenario adapted = remedy(edited, new RunParts().validate(edited.compile(), cluster), notes)

@@ -124,6 +124,23 @@ class ScenarioWriterTest {
         assertEquals(written, ScenarioWriter.text(ScenarioFile.parse("written", written)));
     }
 
+    @ParameterizedTest
+    @MethodSource("texts")
+    void anEditedFileKeepsItsLinesAndMeansTheSameInAnotherDirectory(String text) {
+        // The directory of this source is not the working directory.
+        Scenario scenario =
+                ScenarioDocument.parse("../pom.xml", text).with("seed", 77).compile();
+
+        String saved = ScenarioWriter.file(scenario);
+
+        assertEquals(scenario, ScenarioFile.parse("scenario.yaml", saved), saved);
+        assertEquals(comments(text), comments(saved));
+    }
+
+    private static List<String> comments(String text) {
+        return text.lines().filter(line -> line.strip().startsWith("#")).toList();
+    }
+
     @Test
     void everyConditionIsCovered() {
         assertTried(

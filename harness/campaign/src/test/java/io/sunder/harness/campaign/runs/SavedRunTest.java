@@ -7,8 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.harness.scenario.Overrides;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalySelector;
@@ -17,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,6 +106,31 @@ class SavedRunTest {
 
         assertTrue(message("s/broken").contains("was aborted"), message("s/broken"));
         assertTrue(message("nothing").contains("no such run"), message("nothing"));
+    }
+
+    private Optional<Scenario> written(String text, Overrides overrides) throws IOException {
+        Files.writeString(first.resolve("scenario.yaml"), text);
+        return SavedRun.open("latest", store).written(TrustPolicy.strict(), overrides);
+    }
+
+    @Test
+    void aWrittenFileIsShrunkWithItsCommentsAndItsSecretsButWithoutItsCommandLine() throws IOException {
+        String file = "name: s # mine\nproperties: {ssl.key.password: \"[hidden]\"}\nfaults: [{at: 1s, kill: 2}]\n";
+        Overrides secret = Overrides.NONE.properties("--property", Map.of("ssl.key.password", "hunter2"));
+
+        Scenario scenario = written("# as run by: sunder run /home/me/s.yaml\n" + file, secret)
+                .orElseThrow();
+
+        assertEquals(Map.of("ssl.key.password", "hunter2"), scenario.cluster().properties());
+        assertEquals(file, ScenarioWriter.file(scenario));
+    }
+
+    @Test
+    void aGeneratedScenarioHasNoWrittenFile() throws IOException {
+        String inFull = ScenarioWriter.text(SavedRun.open("latest", store).scenario(true));
+
+        assertEquals(Optional.empty(), written("# a hunt\n" + inFull, Overrides.NONE));
+        assertEquals(Optional.empty(), written("name: s\nnemesis: {kinds: kill}", Overrides.NONE));
     }
 
     private String message(String run) {

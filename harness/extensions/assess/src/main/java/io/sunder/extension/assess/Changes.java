@@ -19,7 +19,9 @@ final class Changes {
     private Changes() {}
 
     static Configuration ofClient(Configuration all, Setting<Map<String, String>> client, Map<String, String> more) {
-        return all.with(file -> file.withAll("workload." + client.key(), more));
+        // A scenario cannot have both the acks of all producers and those of single ones.
+        return all.with(file -> (more.containsKey("acks") ? file.without("workload.producer-acks") : file)
+                .withAll("workload." + client.key(), more));
     }
 
     static Configuration ofTopic(Configuration all, String name, String value) {

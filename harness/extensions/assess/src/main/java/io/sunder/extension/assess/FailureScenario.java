@@ -9,6 +9,7 @@ import io.sunder.harness.broker.InheritedSetting;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.PossibleEffects.Trait;
 import io.sunder.harness.fault.Selector;
@@ -234,7 +235,7 @@ final class FailureScenario {
                 .with("seed", seed));
     }
 
-    /** Returns the YAML of the scenario, after a last change. */
+    /** Returns the YAML of the scenario, after a last change. It is invalid if the failure does not fit the cluster. */
     String text(UnaryOperator<ScenarioDocument> change) {
         Scenario written = failure.written();
         // The extension counts twice: a fault may wait that much longer for the effect of another, and then last that
@@ -246,7 +247,7 @@ final class FailureScenario {
                 .map(spec -> extended(spec, time))
                 .map(spec -> spec.withFault(spec.fault().mapSelectors(this::moved)))
                 .flatMap(this::onStorage)
-                .map(spec -> afterFirstCommit(spec, time))
+                .map(spec -> afterFirstCommit(spec, time).withoutSecrets())
                 .toList();
         ScenarioDocument file = base.inFull().withFaults(faults, time).adding(UncheckedSettings.KEY, unchecked());
         ScenarioDocument ending = written.limits()
@@ -261,9 +262,13 @@ final class FailureScenario {
                                                 : 0)
                                 .name() + "-0",
                 subject.name() + "-0");
-        return "# " + written.about().replaceAll("\\s+", " ") + "\n"
-                + ScenarioWriter.text(
-                        change.apply(ending).renamingPartitions(moved).compile());
+        ScenarioDocument complete = change.apply(ending).renamingPartitions(moved);
+        String about = "# " + written.about().replaceAll("\\s+", " ") + "\n";
+        try {
+            return about + ScenarioWriter.text(complete.compile());
+        } catch (ScenarioException e) {
+            return about + complete.text(); // whoever runs it reports the error, with its position in the file
+        }
     }
 
     /**

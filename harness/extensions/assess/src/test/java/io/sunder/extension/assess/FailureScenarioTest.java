@@ -13,10 +13,13 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.Requirements;
+import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -233,5 +236,26 @@ class FailureScenarioTest {
     void realNodesLoseWhatTheyHaveNotFlushedInPlaceOfTheirPower() {
         assertThat(of("power-loss", "brokers: 4", false, false).text("a", 1))
                 .contains("lose-unflushed: [1, 2, 3, 4]", "kill: [101]");
+    }
+
+    @Test
+    void aFailureThatDoesNotFitTheClusterIsWrittenSoThatItsRowCanSayWhy() {
+        Failure own = new Failure(ScenarioFile.parse("own", "brokers: 5\nfaults: [{at: 1s, kill: 5}]"), false);
+
+        String text = text(Trial.all(own, Trials.configuration("brokers: 3")).getFirst());
+
+        assertThatThrownBy(() -> ScenarioFile.parse("a", text)).hasMessageContaining("scenario.faults[0].kill");
+    }
+
+    @Test
+    void theAdviceOnAcksReplacesThoseOfSingleProducers() {
+        Configuration mixed = Trials.configuration("workload: {producer-acks: [1, all]}");
+
+        WorkloadSettings changed = Changes.ofClient(mixed, Workload.PRODUCER, Map.of("acks", "all"))
+                .scenario()
+                .workload();
+
+        assertThat(changed.get(Workload.PRODUCER_ACKS)).isEmpty();
+        assertThat(changed.get(Workload.PRODUCER)).containsEntry("acks", "all");
     }
 }
