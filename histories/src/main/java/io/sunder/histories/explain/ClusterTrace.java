@@ -39,12 +39,11 @@ final class ClusterTrace implements HistoryVisitor {
     public void nemesis(Event event) {
         if (event.nemesis().orElse(null) instanceof FaultEvent fault) {
             String name = "fault " + fault.id() + " (" + FaultSummary.describe(fault.f(), fault.targets()) + ")";
-            if (fault instanceof FaultEvent.Witnessed seen) {
-                add(event, Kind.WITNESS, "fault " + fault.id() + " has taken effect: " + seen.witness());
-            } else if (fault instanceof FaultEvent.Begun) {
-                add(event, Kind.FAULT, name + " is requested");
-            } else {
-                add(event, Kind.HEAL, name + " is healed");
+            switch (fault) {
+                case FaultEvent.Witnessed seen ->
+                    add(event, Kind.WITNESS, "fault " + fault.id() + " has taken effect: " + seen.witness());
+                case FaultEvent.Begun _ -> add(event, Kind.FAULT, name + " is requested");
+                case FaultEvent.Ended _ -> add(event, Kind.HEAL, name + " is healed");
             }
         }
     }
@@ -60,24 +59,22 @@ final class ClusterTrace implements HistoryVisitor {
         if (frequent && !proof.contains(event.index())) {
             return;
         }
-        if (value instanceof NodeEvent.Exited exit) {
-            String cause = exit.cause().map(known -> " (" + known.json() + ")").orElse("");
-            add(event, Kind.CLUSTER, "node " + exit.node() + " exited" + cause);
-        } else if (value instanceof NodeEvent node) {
-            add(
-                    event,
-                    Kind.CLUSTER,
-                    "node " + node.node() + (node instanceof NodeEvent.Started ? " started" : " log-dir-offline"));
-        } else if (value instanceof ClientError error) {
-            add(event, Kind.CLUSTER, ClientNames.ofClientId(error.client()) + " got " + error.cause());
-        } else if (value instanceof RecoveryReport) {
-            add(event, Kind.CLUSTER, "the wait for recovery ends");
-        } else if (value instanceof ApplicationObservation application) {
-            add(event, Kind.CLUSTER, application.describe());
-        } else if (value instanceof ContractEvent contract) {
-            add(event, Kind.CLUSTER, contract.describe());
-        } else if (value instanceof QuorumEvent quorum) {
-            add(event, Kind.CLUSTER, quorum.describe());
+        switch (value) {
+            case NodeEvent.Exited exit -> {
+                String cause =
+                        exit.cause().map(known -> " (" + known.json() + ")").orElse("");
+                add(event, Kind.CLUSTER, "node " + exit.node() + " exited" + cause);
+            }
+            case NodeEvent.Started start -> add(event, Kind.CLUSTER, "node " + start.node() + " started");
+            case NodeEvent.LogDirOffline offline ->
+                add(event, Kind.CLUSTER, "node " + offline.node() + " log-dir-offline");
+            case ClientError error ->
+                add(event, Kind.CLUSTER, ClientNames.ofClientId(error.client()) + " got " + error.cause());
+            case RecoveryReport _ -> add(event, Kind.CLUSTER, "the wait for recovery ends");
+            case ApplicationObservation application -> add(event, Kind.CLUSTER, application.describe());
+            case ContractEvent contract -> add(event, Kind.CLUSTER, contract.describe());
+            case QuorumEvent quorum -> add(event, Kind.CLUSTER, quorum.describe());
+            case ObserverEvent.PartitionReports _, ObserverEvent.LocalStartOffsets _, ObserverEvent.External _ -> {}
         }
     }
 

@@ -114,15 +114,17 @@ public final class Explainer {
     }
 
     private static Explanation withoutMessages(Path file, HistoryIndex historyIndex, Query query) {
-        if (query instanceof Query.OfAnomaly of) {
-            return ofFinding(file, historyIndex, ChosenFinding.of(file, historyIndex, of));
-        } else if (query instanceof Query.OfMessage of) {
-            return ofMessage(file, historyIndex, of);
-        }
-        Optional<Explanation> withoutRecord =
-                query instanceof Query.OfEvent of ? withoutRecord(file, historyIndex, of.index()) : Optional.empty();
-        return withoutRecord.orElseGet(
-                () -> ofSubject(file, historyIndex, subject(file, historyIndex, query), List.of()));
+        RecordFinder finder = new RecordFinder(historyIndex);
+        return switch (query) {
+            case Query.OfAnomaly of -> ofFinding(file, historyIndex, ChosenFinding.of(file, historyIndex, of));
+            case Query.OfMessage of -> ofMessage(file, historyIndex, of);
+            case Query.AtOffset at -> ofSubject(file, historyIndex, finder.at(at.partition(), at.offset()), List.of());
+            case Query.OfValue of -> ofSubject(file, historyIndex, finder.value(of.text(), of.partition()), List.of());
+            case Query.OfEvent of ->
+                withoutRecord(file, historyIndex, of.index())
+                        .orElseGet(() -> ofSubject(
+                                file, historyIndex, ofEvent(file, historyIndex, finder, of.index()), List.of()));
+        };
     }
 
     private static Explanation ofSubject(Path file, HistoryIndex historyIndex, Subject subject, List<Finding> first) {
@@ -198,17 +200,6 @@ public final class Explainer {
         return findings.isEmpty()
                 ? Optional.empty()
                 : Optional.of(ofCluster(file, historyIndex, verdict, event, findings));
-    }
-
-    private static Subject subject(Path file, HistoryIndex historyIndex, Query query) {
-        RecordFinder finder = new RecordFinder(historyIndex);
-        if (query instanceof Query.AtOffset at) {
-            return finder.at(at.partition(), at.offset());
-        }
-        if (query instanceof Query.OfValue of) {
-            return finder.value(of.text(), of.partition());
-        }
-        return ofEvent(file, historyIndex, finder, ((Query.OfEvent) query).index());
     }
 
     private static Subject ofEvent(Path file, HistoryIndex historyIndex, RecordFinder finder, long index) {

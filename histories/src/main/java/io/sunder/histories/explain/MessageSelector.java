@@ -123,14 +123,15 @@ final class MessageSelector {
 
     /** A delivery is shown with its message. A gap may hide a message about any partition. */
     private boolean isRelevant(TraceEntry entry) {
-        if (entry instanceof TraceMessage message) {
-            return focus.partition().stream().allMatch(message.body()::concerns);
-        } else if (entry instanceof MetadataChange change) {
-            return change.state() instanceof MetadataChange.Partition state
-                    ? focus.partition().stream().allMatch(state.partition()::equals)
-                    : !change.initial();
-        }
-        return entry instanceof TraceGap;
+        return switch (entry) {
+            case TraceMessage message -> focus.partition().stream().allMatch(message.body()::concerns);
+            case MetadataChange change ->
+                change.state() instanceof MetadataChange.Partition state
+                        ? focus.partition().stream().allMatch(state.partition()::equals)
+                        : !change.initial();
+            case TraceGap _ -> true;
+            case MessageDelivery _ -> false;
+        };
     }
 
     private boolean passesEvent(TraceEntry entry) {
@@ -192,16 +193,21 @@ final class MessageSelector {
         String text = EntryText.of(entry, focus.partition().filter(partition -> concerns(entry, partition)));
         String from = "";
         String to = "";
-        if (entry instanceof TraceMessage message) {
-            from = name(message.from(), message);
-            to = name(message.to(), message);
-            text += handling(message, candidate.delivery);
-        } else if (entry instanceof TraceGap gap) {
-            from = gap.from();
-            to = gap.to();
-        } else if (entry instanceof MessageDelivery) {
-            from = "link";
-            to = "receiver";
+        switch (entry) {
+            case TraceMessage message -> {
+                from = name(message.from(), message);
+                to = name(message.to(), message);
+                text += handling(message, candidate.delivery);
+            }
+            case TraceGap gap -> {
+                from = gap.from();
+                to = gap.to();
+            }
+            case MessageDelivery _ -> {
+                from = "link";
+                to = "receiver";
+            }
+            case MetadataChange _ -> {}
         }
         return new Row(entry.sequence(), entry.timeNanos(), candidate.role, from, to, text, omittedBefore);
     }

@@ -1,6 +1,7 @@
 package io.sunder.histories.explain;
 
 import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.ObserverEvent;
 import io.sunder.histories.history.event.ObserverEvent.PartitionReports;
 import io.sunder.histories.history.event.PartitionReport;
@@ -40,24 +41,27 @@ final class ObserverRows {
     void add(long event, PartitionReports all, PartitionName partition) {
         PartitionReport report = all.reports().get(partition);
         boolean ofController = all.source() == ObserverEvent.Source.CONTROLLER;
-        if (report instanceof Leadership state) {
-            Series series = series(
-                    event,
-                    new Source(partition, all.source(), -1),
-                    List.of(state.leader(), state.epoch(), state.isr(), state.elr()));
-            if (series.reporters.addAll(state.reportedBy().orElse(List.of())) || state.gap()) {
-                selected.add(event);
+        switch (report) {
+            case null -> {}
+            case Leadership state -> {
+                Series series = series(
+                        event,
+                        new Source(partition, all.source(), -1),
+                        List.of(state.leader(), state.epoch(), state.isr(), state.elr()));
+                if (series.reporters.addAll(state.reportedBy().orElse(List.of())) || state.gap()) {
+                    selected.add(event);
+                }
+                if (state.asOf().isPresent() || !ofController) {
+                    series.confirmedEvent = event;
+                }
             }
-            if (state.asOf().isPresent() || !ofController) {
-                series.confirmedEvent = event;
+            case PartitionReport.Polled polled -> {
+                if (polled.epoch().isPresent()) {
+                    series(event, new Source(partition, all.source(), polled.broker()), List.of(polled.epoch()))
+                            .confirmedEvent = event;
+                }
             }
-        } else if (report instanceof PartitionReport.Polled polled) {
-            if (polled.epoch().isPresent()) {
-                series(event, new Source(partition, all.source(), polled.broker()), List.of(polled.epoch()))
-                        .confirmedEvent = event;
-            }
-        } else if (report != null) {
-            selected.add(event);
+            case PartitionReport.Gone _, LoggedChange _ -> selected.add(event);
         }
     }
 

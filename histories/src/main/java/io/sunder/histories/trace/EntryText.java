@@ -12,14 +12,13 @@ public final class EntryText {
 
     /** Describes an entry. Given a partition, omits what concerns other partitions. */
     public static String of(TraceEntry entry, Optional<String> partition) {
-        if (entry instanceof TraceMessage message) {
-            return message(message, partition);
-        } else if (entry instanceof MetadataChange change) {
-            return state(change.state()) + " (metadata offset " + change.metadataOffset() + ")";
-        } else if (entry instanceof MessageDelivery delivery) {
-            return "message " + delivery.message() + (delivery.delivered() ? " is delivered" : " is dropped");
-        }
-        return "not recorded: " + ((TraceGap) entry).detail();
+        return switch (entry) {
+            case TraceMessage message -> message(message, partition);
+            case MetadataChange change -> state(change.state()) + " (metadata offset " + change.metadataOffset() + ")";
+            case MessageDelivery delivery ->
+                "message " + delivery.message() + (delivery.delivered() ? " is delivered" : " is dropped");
+            case TraceGap gap -> "not recorded: " + gap.detail();
+        };
     }
 
     private static String message(TraceMessage message, Optional<String> partition) {
@@ -40,77 +39,69 @@ public final class EntryText {
     }
 
     private static String header(MessageBody body) {
-        if (body instanceof ProduceApi.Request request) {
-            return "acks " + (request.acks() < 0 ? "all" : request.acks());
-        } else if (body instanceof FetchApi.Response response) {
-            return join(
-                    error(response.error()),
-                    response.throttleMs() > 0 ? "throttled " + response.throttleMs() + " ms" : "");
-        } else if (body instanceof AlterPartitionApi.Response response) {
-            return error(response.error());
-        } else if (body instanceof BrokerApi.HeartbeatRequest request) {
-            return join(
-                    field("broker epoch", request.brokerEpoch()),
-                    field("metadata offset", request.metadataOffset()),
-                    request.wantShutDown() ? "wants to shut down" : "");
-        } else if (body instanceof BrokerApi.HeartbeatResponse response) {
-            return orError(response.error(), response.fenced() ? "fenced" : "not fenced");
-        } else if (body instanceof BrokerApi.RegistrationRequest request) {
-            return field("previous broker epoch", request.previousBrokerEpoch());
-        } else if (body instanceof BrokerApi.RegistrationResponse response) {
-            return orError(response.error(), field("broker epoch", response.brokerEpoch()));
-        } else if (body instanceof TransactionApi.Request request) {
-            return request.transactions().stream().map(EntryText::step).collect(Collectors.joining("; "));
-        } else if (body instanceof TransactionApi.Response response) {
-            return orError(response.error(), producer(response.producerId(), response.producerEpoch()));
-        } else if (body instanceof GroupApi.Request request) {
-            return join("group " + request.group(), field("generation", request.generation()));
-        } else if (body instanceof ShareFetchApi.Request request) {
-            return "group " + request.group();
-        }
-        return error(body.error());
+        return switch (body) {
+            case ProduceApi.Request request -> "acks " + (request.acks() < 0 ? "all" : request.acks());
+            case FetchApi.Response response ->
+                join(
+                        error(response.error()),
+                        response.throttleMs() > 0 ? "throttled " + response.throttleMs() + " ms" : "");
+            case AlterPartitionApi.Response response -> error(response.error());
+            case BrokerApi.HeartbeatRequest request ->
+                join(
+                        field("broker epoch", request.brokerEpoch()),
+                        field("metadata offset", request.metadataOffset()),
+                        request.wantShutDown() ? "wants to shut down" : "");
+            case BrokerApi.HeartbeatResponse response ->
+                orError(response.error(), response.fenced() ? "fenced" : "not fenced");
+            case BrokerApi.RegistrationRequest request -> field("previous broker epoch", request.previousBrokerEpoch());
+            case BrokerApi.RegistrationResponse response ->
+                orError(response.error(), field("broker epoch", response.brokerEpoch()));
+            case TransactionApi.Request request ->
+                request.transactions().stream().map(EntryText::step).collect(Collectors.joining("; "));
+            case TransactionApi.Response response ->
+                orError(response.error(), producer(response.producerId(), response.producerEpoch()));
+            case GroupApi.Request request ->
+                join("group " + request.group(), field("generation", request.generation()));
+            case ShareFetchApi.Request request -> "group " + request.group();
+            default -> error(body.error());
+        };
     }
 
     private static String part(MessageBody.Part part) {
-        if (part instanceof ProduceApi.Records records) {
-            return records.batches().stream()
-                    .map(batch -> join(
-                            batch.records() + (batch.records() == 1 ? " record" : " records"),
-                            producer(batch.producerId(), batch.producerEpoch()),
-                            field("sequence", batch.baseSequence())))
-                    .collect(Collectors.joining("; "));
-        } else if (part instanceof ProduceApi.Result result) {
-            return orError(result.error(), field("offset", result.baseOffset()));
-        } else if (part instanceof FetchApi.Position position) {
-            return join(
-                    field("offset", position.fetchOffset()),
-                    field("leader epoch", position.currentLeaderEpoch()),
-                    field("last fetched epoch", position.lastFetchedEpoch()));
-        } else if (part instanceof FetchApi.Result result) {
-            return orError(result.error(), fetched(result));
-        } else if (part instanceof ListOffsetsApi.Query query) {
-            return query.timestamp() == ListOffsetsApi.LATEST
-                    ? "latest"
-                    : query.timestamp() == ListOffsetsApi.EARLIEST ? "earliest" : "timestamp " + query.timestamp();
-        } else if (part instanceof ListOffsetsApi.Result result) {
-            return orError(
-                    result.error(), join(field("offset", result.offset()), field("epoch", result.leaderEpoch())));
-        } else if (part instanceof EpochEndApi.Query query) {
-            return "end of epoch " + query.leaderEpoch();
-        } else if (part instanceof EpochEndApi.Result result) {
-            return orError(result.error(), "epoch " + result.leaderEpoch() + " ends at " + result.endOffset());
-        } else if (part instanceof AlterPartitionApi.Proposal proposal) {
-            return isr(proposal.isr(), proposal.leaderEpoch(), proposal.partitionEpoch());
-        } else if (part instanceof AlterPartitionApi.Result result) {
-            return orError(result.error(), isr(result.isr(), result.leaderEpoch(), result.partitionEpoch()));
-        } else if (part instanceof GroupApi.Offset offset) {
-            return field("offset", offset.offset());
-        } else if (part instanceof GroupApi.Result result) {
-            return orError(result.error(), field("offset", result.offset()));
-        } else if (part instanceof ShareFetchApi.Result result) {
-            return orError(result.error(), acquired(result));
-        }
-        return part instanceof TransactionApi.Result result ? error(result.error()) : "";
+        return switch (part) {
+            case ProduceApi.Records records ->
+                records.batches().stream()
+                        .map(batch -> join(
+                                batch.records() + (batch.records() == 1 ? " record" : " records"),
+                                producer(batch.producerId(), batch.producerEpoch()),
+                                field("sequence", batch.baseSequence())))
+                        .collect(Collectors.joining("; "));
+            case ProduceApi.Result result -> orError(result.error(), field("offset", result.baseOffset()));
+            case FetchApi.Position position ->
+                join(
+                        field("offset", position.fetchOffset()),
+                        field("leader epoch", position.currentLeaderEpoch()),
+                        field("last fetched epoch", position.lastFetchedEpoch()));
+            case FetchApi.Result result -> orError(result.error(), fetched(result));
+            case ListOffsetsApi.Query query ->
+                query.timestamp() == ListOffsetsApi.LATEST
+                        ? "latest"
+                        : query.timestamp() == ListOffsetsApi.EARLIEST ? "earliest" : "timestamp " + query.timestamp();
+            case ListOffsetsApi.Result result ->
+                orError(result.error(), join(field("offset", result.offset()), field("epoch", result.leaderEpoch())));
+            case EpochEndApi.Query query -> "end of epoch " + query.leaderEpoch();
+            case EpochEndApi.Result result ->
+                orError(result.error(), "epoch " + result.leaderEpoch() + " ends at " + result.endOffset());
+            case AlterPartitionApi.Proposal proposal ->
+                isr(proposal.isr(), proposal.leaderEpoch(), proposal.partitionEpoch());
+            case AlterPartitionApi.Result result ->
+                orError(result.error(), isr(result.isr(), result.leaderEpoch(), result.partitionEpoch()));
+            case GroupApi.Offset offset -> field("offset", offset.offset());
+            case GroupApi.Result result -> orError(result.error(), field("offset", result.offset()));
+            case ShareFetchApi.Result result -> orError(result.error(), acquired(result));
+            case TransactionApi.Result result -> error(result.error());
+            default -> "";
+        };
     }
 
     /** Describes the offsets that a ShareFetch response has acquired. */
@@ -160,25 +151,28 @@ public final class EntryText {
     }
 
     private static String state(MetadataChange.State state) {
-        if (state instanceof MetadataChange.Partition partition) {
-            return partition.partition() + ": "
-                    + join(
-                            partition.leader() < 0 ? "no leader" : "leader " + partition.leader(),
-                            isr(partition.isr(), partition.leaderEpoch(), partition.partitionEpoch()),
-                            partition.elr().isEmpty() ? "" : "ELR " + partition.elr(),
-                            partition.recovering() ? "recovering" : "",
-                            partition
-                                    .reassignment()
-                                    .map(EntryText::reassignment)
-                                    .orElse(""));
-        } else if (state instanceof MetadataChange.Broker broker) {
-            String status = broker.status().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-            return "broker " + broker.broker() + " is " + status + ", broker epoch " + broker.brokerEpoch();
-        } else if (state instanceof MetadataChange.Config config) {
-            String owner = config.broker() < 0 ? "all brokers" : "broker " + config.broker();
-            return (config.topic().isEmpty() ? owner : config.topic()) + ": " + config.name() + "=" + config.value();
-        }
-        return "topic " + ((MetadataChange.DeletedTopic) state).topic() + " is deleted";
+        return switch (state) {
+            case MetadataChange.Partition partition ->
+                partition.partition() + ": "
+                        + join(
+                                partition.leader() < 0 ? "no leader" : "leader " + partition.leader(),
+                                isr(partition.isr(), partition.leaderEpoch(), partition.partitionEpoch()),
+                                partition.elr().isEmpty() ? "" : "ELR " + partition.elr(),
+                                partition.recovering() ? "recovering" : "",
+                                partition
+                                        .reassignment()
+                                        .map(EntryText::reassignment)
+                                        .orElse(""));
+            case MetadataChange.Broker broker -> {
+                String status = broker.status().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+                yield "broker " + broker.broker() + " is " + status + ", broker epoch " + broker.brokerEpoch();
+            }
+            case MetadataChange.Config config -> {
+                String owner = config.broker() < 0 ? "all brokers" : "broker " + config.broker();
+                yield (config.topic().isEmpty() ? owner : config.topic()) + ": " + config.name() + "=" + config.value();
+            }
+            case MetadataChange.DeletedTopic deleted -> "topic " + deleted.topic() + " is deleted";
+        };
     }
 
     private static String isr(List<Integer> isr, int leaderEpoch, int partitionEpoch) {

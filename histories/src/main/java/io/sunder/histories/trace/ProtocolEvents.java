@@ -28,14 +28,15 @@ public final class ProtocolEvents {
         if (!(entry instanceof MetadataChange change)) {
             return List.of();
         }
-        List<ProtocolEvent> events = List.of();
-        if (change.state() instanceof MetadataChange.Partition partition) {
-            events = changed(partition);
-        } else if (change.state() instanceof MetadataChange.Broker broker) {
-            events = changed(broker);
-        } else if (change.state() instanceof MetadataChange.DeletedTopic deleted) {
-            partitions.keySet().removeIf(name -> PartitionName.topicOf(name).equals(deleted.topic()));
-        }
+        List<ProtocolEvent> events = switch (change.state()) {
+            case MetadataChange.Partition partition -> changed(partition);
+            case MetadataChange.Broker broker -> changed(broker);
+            case MetadataChange.Config _ -> List.of();
+            case MetadataChange.DeletedTopic deleted -> {
+                partitions.keySet().removeIf(name -> PartitionName.topicOf(name).equals(deleted.topic()));
+                yield List.of();
+            }
+        };
         return change.initial() ? List.of() : events;
     }
 

@@ -131,26 +131,27 @@ record ArrowLabel(String partition, String text, Tone tone) {
 
     /** Labels a record of the metadata log. */
     static ArrowLabel of(MetadataChange.State state) {
-        if (state instanceof MetadataChange.Partition partition) {
-            String text = join(
-                    partition.leader() < 0 ? "no leader" : "leader " + partition.leader(),
-                    field("epoch", partition.leaderEpoch()),
-                    partition.isr().isEmpty() ? "empty ISR" : "ISR " + ids(partition.isr()),
-                    partition.elr().isEmpty() ? "" : "ELR " + ids(partition.elr()),
-                    partition.recovering() ? "recovering" : "");
-            return new ArrowLabel(partition.partition(), text, Tone.KEY);
-        }
-        String text = "";
-        if (state instanceof MetadataChange.Broker broker) {
-            text = "broker " + broker.broker() + " is " + words(broker.status());
-        } else if (state instanceof MetadataChange.Config config) {
-            String owner = config.broker() < 0 ? "all brokers" : "broker " + config.broker();
-            text = config.name() + " of " + (config.topic().isEmpty() ? owner : config.topic())
-                    + (config.value().isEmpty() ? " is removed" : " is " + config.value());
-        } else if (state instanceof MetadataChange.DeletedTopic deleted) {
-            text = "topic " + deleted.topic() + " is deleted";
-        }
-        return new ArrowLabel("", text, Tone.KEY);
+        return switch (state) {
+            case MetadataChange.Partition partition -> {
+                String text = join(
+                        partition.leader() < 0 ? "no leader" : "leader " + partition.leader(),
+                        field("epoch", partition.leaderEpoch()),
+                        partition.isr().isEmpty() ? "empty ISR" : "ISR " + ids(partition.isr()),
+                        partition.elr().isEmpty() ? "" : "ELR " + ids(partition.elr()),
+                        partition.recovering() ? "recovering" : "");
+                yield new ArrowLabel(partition.partition(), text, Tone.KEY);
+            }
+            case MetadataChange.Broker broker ->
+                new ArrowLabel("", "broker " + broker.broker() + " is " + words(broker.status()), Tone.KEY);
+            case MetadataChange.Config config -> {
+                String owner = config.broker() < 0 ? "all brokers" : "broker " + config.broker();
+                String text = config.name() + " of " + (config.topic().isEmpty() ? owner : config.topic())
+                        + (config.value().isEmpty() ? " is removed" : " is " + config.value());
+                yield new ArrowLabel("", text, Tone.KEY);
+            }
+            case MetadataChange.DeletedTopic deleted ->
+                new ArrowLabel("", "topic " + deleted.topic() + " is deleted", Tone.KEY);
+        };
     }
 
     /** Returns the number of records that the request of a Produce response sent to a partition; 0 if unknown. */

@@ -78,12 +78,14 @@ final class NodeStates {
         TrackedNode node = nodes.computeIfAbsent(
                 value.node(), id -> new TrackedNode(value.role().toString()));
 
-        if (value instanceof NodeEvent.Started) {
-            node.startedEvent = event.index();
-            // A node that has never responded, such as a controller, is not polled.
-            node.changes.put(event.time(), node.hasResponded ? NodeState.STARTING : NodeState.UP);
-        } else if (value instanceof NodeEvent.Exited) {
-            node.changes.put(event.time(), NodeState.DOWN);
+        switch (value) {
+            case NodeEvent.Started _ -> {
+                node.startedEvent = event.index();
+                // A node that has never responded, such as a controller, is not polled.
+                node.changes.put(event.time(), node.hasResponded ? NodeState.STARTING : NodeState.UP);
+            }
+            case NodeEvent.Exited _ -> node.changes.put(event.time(), NodeState.DOWN);
+            case NodeEvent.LogDirOffline _ -> {}
         }
     }
 

@@ -91,28 +91,33 @@ final class ReportTrace {
     }
 
     void accept(TraceEntry entry) {
-        if (entry instanceof TraceMessage message) {
-            var paired = new PairedMessage(message, Optional.ofNullable(unanswered.remove(message.request())));
-            if (message.body() instanceof MessageBody.RequestBody) {
-                remember(unanswered, paired);
+        switch (entry) {
+            case TraceMessage message -> {
+                var paired = new PairedMessage(message, Optional.ofNullable(unanswered.remove(message.request())));
+                if (message.body() instanceof MessageBody.RequestBody) {
+                    remember(unanswered, paired);
+                }
+                if (message.handling() == TraceMessage.Handling.HELD) {
+                    remember(held, paired);
+                }
+                diagram.sent(paired);
+                fetching.sent(paired);
             }
-            if (message.handling() == TraceMessage.Handling.HELD) {
-                remember(held, paired);
+            case MessageDelivery delivery -> {
+                Optional.ofNullable(held.remove(delivery.message())).ifPresent(paired -> {
+                    paired.release(delivery);
+                    diagram.released(paired, delivery);
+                    fetching.released(paired);
+                });
             }
-            diagram.sent(paired);
-            fetching.sent(paired);
-        } else if (entry instanceof MessageDelivery delivery) {
-            Optional.ofNullable(held.remove(delivery.message())).ifPresent(paired -> {
-                paired.release(delivery);
-                diagram.released(paired, delivery);
-                fetching.released(paired);
-            });
-        } else if (entry instanceof MetadataChange change) {
-            diagram.changed(change);
-            fetching.changed(change);
-        } else if (entry instanceof TraceGap gap) {
-            gaps++;
-            diagram.missed(gap);
+            case MetadataChange change -> {
+                diagram.changed(change);
+                fetching.changed(change);
+            }
+            case TraceGap gap -> {
+                gaps++;
+                diagram.missed(gap);
+            }
         }
     }
 

@@ -205,16 +205,23 @@ final class SequenceDiagram {
     private DiagramRow row(Entry row) {
         double at = ms(row.entry.timeNanos());
         long sequence = row.entry.sequence();
-        if (row.entry instanceof MetadataChange change) {
-            int leader = change.state() instanceof MetadataChange.Partition state ? state.leader() : -1;
-            long until = nextStates.getOrDefault(sequence, -1L);
-            return new DiagramRow.Change(
-                    at, sequence, ArrowLabel.of(change.state()), leader, until, fields.of(change.state()));
-        } else if (row.entry instanceof TraceGap gap) {
-            String link = gap.from().isEmpty() ? "" : " from " + gap.from() + " to " + gap.to();
-            return new DiagramRow.Gap(
-                    at, sequence, ArrowLabel.abbreviate("Traffic" + link + " is missing: " + gap.detail()));
-        }
+        return switch (row.entry) {
+            case MetadataChange change -> {
+                int leader = change.state() instanceof MetadataChange.Partition state ? state.leader() : -1;
+                long until = nextStates.getOrDefault(sequence, -1L);
+                yield new DiagramRow.Change(
+                        at, sequence, ArrowLabel.of(change.state()), leader, until, fields.of(change.state()));
+            }
+            case TraceGap gap -> {
+                String link = gap.from().isEmpty() ? "" : " from " + gap.from() + " to " + gap.to();
+                yield new DiagramRow.Gap(
+                        at, sequence, ArrowLabel.abbreviate("Traffic" + link + " is missing: " + gap.detail()));
+            }
+            case TraceMessage _, MessageDelivery _ -> arrow(row, at, sequence);
+        };
+    }
+
+    private DiagramRow arrow(Entry row, double at, long sequence) {
         PairedMessage paired = row.message.orElseThrow();
         TraceMessage message = paired.message();
         return new DiagramRow.Arrow(

@@ -101,19 +101,20 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
 
     @Override
     public void accept(TraceEntry entry) {
-        if (entry instanceof TraceMessage message) {
-            message(message);
-        } else if (entry instanceof MessageDelivery delivery) {
-            Optional.ofNullable(heldResponses.remove(delivery.message()))
-                    .filter(response -> delivery.delivered())
-                    .ifPresent(this::response);
-        } else if (entry instanceof MetadataChange change) {
-            metadata(change);
-        } else if (entry instanceof TraceGap missing
-                && missing.involvesClient()
-                && missing.kind() != TraceGap.Kind.CONSUMER_FRAME
-                && gap.filter(TraceGap::losesEvidence).isEmpty()) {
-            gap = Optional.of(missing);
+        switch (entry) {
+            case TraceMessage message -> message(message);
+            case MessageDelivery delivery ->
+                Optional.ofNullable(heldResponses.remove(delivery.message()))
+                        .filter(response -> delivery.delivered())
+                        .ifPresent(this::response);
+            case MetadataChange change -> metadata(change);
+            case TraceGap missing -> {
+                if (missing.involvesClient()
+                        && missing.kind() != TraceGap.Kind.CONSUMER_FRAME
+                        && gap.filter(TraceGap::losesEvidence).isEmpty()) {
+                    gap = Optional.of(missing);
+                }
+            }
         }
     }
 

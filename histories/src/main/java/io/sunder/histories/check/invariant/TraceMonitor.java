@@ -12,6 +12,7 @@ import io.sunder.histories.trace.GroupApi;
 import io.sunder.histories.trace.ListOffsetsApi;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MessageBody.Part;
+import io.sunder.histories.trace.MessageDelivery;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.ProduceApi;
 import io.sunder.histories.trace.TraceEntry;
@@ -137,23 +138,31 @@ final class TraceMonitor implements Consumer<TraceEntry> {
             skippedEntries = true;
             return;
         }
-        if (entry instanceof TraceMessage) {
-            controller.onBatchEnd();
+        switch (entry) {
+            case TraceMessage message -> onMessage(message);
+            case MetadataChange change -> onMetadata(change);
+            case TraceGap missing -> onGap(missing);
+            case MessageDelivery _ -> {}
         }
-        if (entry instanceof MetadataChange change) {
-            onMetadata(change);
-        } else if (entry instanceof TraceMessage message && message.handling() != Handling.INJECTED) {
-            if (message.body() instanceof MessageBody.RequestBody) {
-                onRequest(message);
-            } else {
+    }
+
+    private void onMessage(TraceMessage message) {
+        controller.onBatchEnd();
+        if (message.handling() == Handling.INJECTED) {
+            return;
+        }
+        switch (message.body()) {
+            case MessageBody.RequestBody _ -> onRequest(message);
+            case MessageBody.ResponseBody _ ->
                 onResponse(Optional.ofNullable(requests.remove(message.request())), message);
-            }
-        } else if (entry instanceof TraceGap missing && !missing.involvesClient()) {
+        }
+    }
+
+    private void onGap(TraceGap missing) {
+        if (!missing.involvesClient()) {
             // No proof rests on the absence of a client's message.
             gap = Optional.of(missing);
-        } else if (entry instanceof TraceGap missing
-                && missing.kind() == TraceGap.Kind.FRAME
-                && missedWrite.isEmpty()) {
+        } else if (missing.kind() == TraceGap.Kind.FRAME && missedWrite.isEmpty()) {
             missedWrite = Optional.of(missing);
         }
     }
@@ -171,25 +180,26 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         if (!(change.state() instanceof MetadataChange.Partition)) {
             followers.touchAll();
         }
-        if (change.state() instanceof MetadataChange.Partition state) {
-            followers.touch(state.partition());
-            hasFollowers |= state.replicas().size() > 1;
-            if (!partitions.containsKey(state.partition())) {
-                partitionCounts.merge(HeaderTopic.nameOf(state.partition()), 1, Integer::sum);
+        switch (change.state()) {
+            case MetadataChange.Partition state -> {
+                followers.touch(state.partition());
+                hasFollowers |= state.replicas().size() > 1;
+                if (!partitions.containsKey(state.partition())) {
+                    partitionCounts.merge(HeaderTopic.nameOf(state.partition()), 1, Integer::sum);
+                }
+                boolean existed = change.initial() || state.partitionEpoch() > 0;
+                MetadataChange.Partition named = state.named(historyName(state.partition()));
+                partitions.computeIfAbsent(
+                        state.partition(), name -> new PartitionMonitor(new TracedPartition(run, named, existed)));
+                active(state.partition()).ifPresent(partition -> partition.onLoggedState(change, named));
+                controller.onPartition(change, named);
             }
-            boolean existed = change.initial() || state.partitionEpoch() > 0;
-            MetadataChange.Partition named = state.named(historyName(state.partition()));
-            partitions.computeIfAbsent(
-                    state.partition(), name -> new PartitionMonitor(new TracedPartition(run, named, existed)));
-            active(state.partition()).ifPresent(partition -> partition.onLoggedState(change, named));
-            controller.onPartition(change, named);
-        } else if (change.state() instanceof MetadataChange.Broker broker) {
-            run.onBroker(broker, change);
-            controller.onBroker(broker);
-        } else if (change.state() instanceof MetadataChange.Config config) {
-            run.onConfig(config);
-        } else if (change.state() instanceof MetadataChange.DeletedTopic deleted) {
-            onDeleted(deleted.topic(), change.eventsBefore());
+            case MetadataChange.Broker broker -> {
+                run.onBroker(broker, change);
+                controller.onBroker(broker);
+            }
+            case MetadataChange.Config config -> run.onConfig(config);
+            case MetadataChange.DeletedTopic deleted -> onDeleted(deleted.topic(), change.eventsBefore());
         }
     }
 

@@ -157,25 +157,28 @@ public final class ProgressTracker implements HistoryVisitor {
 
     @Override
     public void nemesis(Event event) {
-        NemesisEvent value = event.nemesis().orElse(null);
-        if (value instanceof NemesisEvent.ClientsAwaited wait) {
-            awaited = Optional.of(wait.pending());
-        } else if (value instanceof NemesisEvent.Note note) {
-            if (note.kind() == NoteKind.RECOVERED) {
-                period.restart(event);
+        switch (event.nemesis().orElse(null)) {
+            case null -> {}
+            case NemesisEvent.ClientsAwaited wait -> awaited = Optional.of(wait.pending());
+            case NemesisEvent.Note note when note.kind() == NoteKind.RECOVERED -> period.restart(event);
+            case NemesisEvent.Note _, NemesisEvent.TraceCompleted _, MissingEvidence _, StepEvent _ -> {}
+            case NemesisEvent.HarnessPause _ -> period.restart(event);
+            case FaultEvent fault -> {
+                disturbed(event);
+                lastStartFaultEvent = fault.atStart() ? event.index() : lastStartFaultEvent;
             }
-        } else if (value != null
-                && !(value instanceof NemesisEvent.TraceCompleted
-                        || value instanceof MissingEvidence
-                        || value instanceof StepEvent)) {
-            if (!(value instanceof NemesisEvent.HarnessPause) && awaited.isPresent()) {
-                endOutage();
+            case NemesisEvent.Unpaired _ -> {
+                disturbed(event);
+                faultsUnknown = true;
             }
-            period.restart(event);
-            lastStartFaultEvent =
-                    value instanceof FaultEvent fault && fault.atStart() ? event.index() : lastStartFaultEvent;
-            faultsUnknown |= value instanceof NemesisEvent.Unpaired;
         }
+    }
+
+    private void disturbed(Event event) {
+        if (awaited.isPresent()) {
+            endOutage();
+        }
+        period.restart(event);
     }
 
     /** A fault event after the wait for the clients ends an outage. */

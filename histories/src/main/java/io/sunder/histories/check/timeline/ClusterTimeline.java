@@ -5,6 +5,7 @@ import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.ApplicationObservation;
 import io.sunder.histories.history.event.ClientError;
 import io.sunder.histories.history.event.ContractEvent;
+import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.NodeEvent;
 import io.sunder.histories.history.event.ObserverEvent;
 import io.sunder.histories.history.event.ObserverEvent.PartitionReports;
@@ -65,25 +66,22 @@ public final class ClusterTimeline {
     /** Adds an event of the observer. */
     public void onObserved(Event event) {
         ObserverEvent value = event.observed();
-        if (value instanceof PartitionReports reports) {
-            onReports(reports, event);
-        } else if (value instanceof NodeEvent node) {
-            incarnations.add(node, event.index());
-        } else if (value instanceof ClientError error) {
-            clientErrors.put(event.index(), error);
-        } else if (value instanceof RecoveryReport report) {
-            recoveries.add(new Recovery(report, event.index()));
-        } else if (value instanceof ObserverEvent.LocalStartOffsets starts) {
-            starts.offsets()
-                    .forEach((name, offset) -> localStarts.put(name.text(), new LocalStart(offset, event.index())));
-        } else if (value instanceof QuorumEvent ofQuorum) {
-            quorum.put(event.index(), ofQuorum);
-        } else if (value instanceof ContractEvent ofContract) {
-            contractEvents
-                    .computeIfAbsent(ofContract.topic(), topic -> new TreeMap<>())
-                    .put(event.index(), ofContract);
-        } else if (value instanceof ApplicationObservation ofApplication) {
-            application.add(new Recorded<>(ofApplication, event.index(), event.time()));
+        switch (value) {
+            case PartitionReports reports -> onReports(reports, event);
+            case NodeEvent node -> incarnations.add(node, event.index());
+            case ClientError error -> clientErrors.put(event.index(), error);
+            case RecoveryReport report -> recoveries.add(new Recovery(report, event.index()));
+            case ObserverEvent.LocalStartOffsets starts ->
+                starts.offsets()
+                        .forEach((name, offset) -> localStarts.put(name.text(), new LocalStart(offset, event.index())));
+            case QuorumEvent ofQuorum -> quorum.put(event.index(), ofQuorum);
+            case ContractEvent ofContract ->
+                contractEvents
+                        .computeIfAbsent(ofContract.topic(), topic -> new TreeMap<>())
+                        .put(event.index(), ofContract);
+            case ApplicationObservation ofApplication ->
+                application.add(new Recorded<>(ofApplication, event.index(), event.time()));
+            case ObserverEvent.External _ -> {}
         }
     }
 
@@ -96,20 +94,20 @@ public final class ClusterTimeline {
         boolean ofController = all.source() == ObserverEvent.Source.CONTROLLER;
         for (Map.Entry<PartitionName, PartitionReport> entry : all.reports().entrySet()) {
             PartitionName name = entry.getKey();
-            if (entry.getValue() instanceof PartitionReport.Gone) {
-                observedPartition(name.text()).deleted(event.index());
-            } else if (entry.getValue() instanceof Leadership state) {
-                ObservedPartition partition = observedPartition(name.text());
-                Observation observation = bounds.observation(partition, state, ofController, event);
-                partition.add(observation, ofController);
-                if (name.topic().equals(OFFSETS_TOPIC)) {
-                    faults.addPossibleCoordinators(observation.state());
+            switch (entry.getValue()) {
+                case PartitionReport.Gone _ -> observedPartition(name.text()).deleted(event.index());
+                case Leadership state -> {
+                    ObservedPartition partition = observedPartition(name.text());
+                    Observation observation = bounds.observation(partition, state, ofController, event);
+                    partition.add(observation, ofController);
+                    if (name.topic().equals(OFFSETS_TOPIC)) {
+                        faults.addPossibleCoordinators(observation.state());
+                    }
                 }
-            } else {
-                long asOfEvent = entry.getValue() instanceof PartitionReport.Polled polled
-                        ? bounds.asOf(polled, event.index())
-                        : EventIndex.NONE;
-                replicas.add(name.text(), entry.getValue(), event.index(), event.time(), asOfEvent);
+                case PartitionReport.Polled polled ->
+                    replicas.add(name.text(), polled, event.index(), event.time(), bounds.asOf(polled, event.index()));
+                case LoggedChange change ->
+                    replicas.add(name.text(), change, event.index(), event.time(), EventIndex.NONE);
             }
         }
     }

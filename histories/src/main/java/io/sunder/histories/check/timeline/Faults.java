@@ -149,25 +149,22 @@ public final class Faults {
     /** Processes a nemesis event, and returns whether it begins or ends a fault. */
     public boolean onEvent(Event event) {
         NemesisEvent value = event.nemesis().orElse(null);
-        if (value instanceof Begun begun) {
-            begin(begun, event);
-        } else if (value instanceof Witnessed seen) {
-            active.computeIfPresent(seen.id(), (id, fault) -> fault.withWitness(seen.witness(), event));
-        } else if (value instanceof Ended end) {
-            end(end, event);
-        } else if (value instanceof NemesisEvent.Note note) {
-            notes.add(note);
-        } else if (value instanceof MissingEvidence missing) {
-            notes.add(missing);
-        } else if (value instanceof NemesisEvent.HarnessPause pause) {
-            notes.add(pause, event.index());
-        } else if (value instanceof NemesisEvent.TraceCompleted trace) {
-            notes.add(trace);
-        } else if (value instanceof StepEvent step) {
-            notes.add(step, event.index());
-        } else if (value instanceof NemesisEvent.Unpaired other) {
-            unpaired.merge(other.f(), 1, Integer::sum);
-            lastUnpairedEvent = event.index();
+        switch (value) {
+            case Begun begun -> begin(begun, event);
+            case Witnessed seen ->
+                active.computeIfPresent(seen.id(), (id, fault) -> fault.withWitness(seen.witness(), event));
+            case Ended end -> end(end, event);
+            case NemesisEvent.Note note -> notes.add(note);
+            case MissingEvidence missing -> notes.add(missing);
+            case NemesisEvent.HarnessPause pause -> notes.add(pause, event.index());
+            case NemesisEvent.TraceCompleted trace -> notes.add(trace);
+            case StepEvent step -> notes.add(step, event.index());
+            case NemesisEvent.Unpaired other -> {
+                unpaired.merge(other.f(), 1, Integer::sum);
+                lastUnpairedEvent = event.index();
+            }
+            case NemesisEvent.ClientsAwaited _ -> {}
+            case null -> {}
         }
         if (value instanceof FaultEvent) {
             all = Stream.concat(ended.stream(), active.values().stream())

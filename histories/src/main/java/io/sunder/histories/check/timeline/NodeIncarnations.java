@@ -71,19 +71,27 @@ public final class NodeIncarnations {
         if (value.role() == NodeEvent.Role.CONTROLLER) {
             controllers.add(node);
         }
-        if (value instanceof NodeEvent.Started start) {
-            all.put(start.incarnation(), new Incarnation(node, event, EventIndex.NEVER, Ending.UNKNOWN, false));
-        } else if (value instanceof NodeEvent.LogDirOffline offline) {
-            offlineLogDirs.add(
-                    new OfflineLogDir(node, offline.logDir(), offline.asOf().orElse(event), event));
-        } else if (value instanceof NodeEvent.Exited exit) {
-            int number = exit.incarnation();
-            long startedEvent = all.containsKey(number) ? all.get(number).startedEvent() : EventIndex.NONE;
-            boolean byHarness = exit.cause().orElse(ExitCause.HARNESS) == ExitCause.HARNESS;
-            all.put(number, new Incarnation(node, startedEvent, event, ending(exit, byHarness), byHarness));
-            exit.cause()
-                    .ifPresent(cause -> exits.add(new Exit(
-                            node, exit.name(), startedEvent, event, cause, details(exit, cause), exit.exception())));
+        switch (value) {
+            case NodeEvent.Started start ->
+                all.put(start.incarnation(), new Incarnation(node, event, EventIndex.NEVER, Ending.UNKNOWN, false));
+            case NodeEvent.LogDirOffline offline ->
+                offlineLogDirs.add(
+                        new OfflineLogDir(node, offline.logDir(), offline.asOf().orElse(event), event));
+            case NodeEvent.Exited exit -> {
+                int number = exit.incarnation();
+                long startedEvent = all.containsKey(number) ? all.get(number).startedEvent() : EventIndex.NONE;
+                boolean byHarness = exit.cause().orElse(ExitCause.HARNESS) == ExitCause.HARNESS;
+                all.put(number, new Incarnation(node, startedEvent, event, ending(exit, byHarness), byHarness));
+                exit.cause()
+                        .ifPresent(cause -> exits.add(new Exit(
+                                node,
+                                exit.name(),
+                                startedEvent,
+                                event,
+                                cause,
+                                details(exit, cause),
+                                exit.exception())));
+            }
         }
     }
 

@@ -95,45 +95,48 @@ public final class ReplicaTimeline {
 
     void add(String partition, PartitionReport report, long index, long time, long asOf) {
         List<ReplicaReport> all = reports.computeIfAbsent(partition, name -> new ArrayList<>());
-        if (report instanceof PartitionReport.Polled polled) {
-            all.add(new ReplicaReport(
-                    index,
-                    time,
-                    polled.broker(),
-                    Optional.empty(),
-                    polled.epoch().orElse(ABSENT),
-                    polled.logEnd().orElse(ABSENT),
-                    polled.highWatermark().orElse(ABSENT),
-                    ABSENT,
-                    asOf,
-                    false));
-        } else if (report instanceof LoggedChange.RoleChange role) {
-            all.add(new ReplicaReport(
-                    index,
-                    role.time(),
-                    role.broker(),
-                    Optional.of(role.role()),
-                    role.epoch(),
-                    role.logEnd(),
-                    role.highWatermark(),
-                    ABSENT,
-                    asOf,
-                    false));
-        } else if (report instanceof LoggedChange.Truncated cut) {
-
-            all.add(new ReplicaReport(
-                    index,
-                    cut.time(),
-                    cut.broker(),
-                    Optional.empty(),
-                    ABSENT,
-                    cut.logEnd().orElse(ABSENT),
-                    ABSENT,
-                    cut.truncatedTo(),
-                    asOf,
-                    cut.recovery()));
-        } else if (report instanceof LoggedChange change) {
-            otherChanges.computeIfAbsent(partition, name -> new ArrayList<>()).add(new Logged<>(index, change));
+        switch (report) {
+            case PartitionReport.Polled polled ->
+                all.add(new ReplicaReport(
+                        index,
+                        time,
+                        polled.broker(),
+                        Optional.empty(),
+                        polled.epoch().orElse(ABSENT),
+                        polled.logEnd().orElse(ABSENT),
+                        polled.highWatermark().orElse(ABSENT),
+                        ABSENT,
+                        asOf,
+                        false));
+            case LoggedChange.RoleChange role ->
+                all.add(new ReplicaReport(
+                        index,
+                        role.time(),
+                        role.broker(),
+                        Optional.of(role.role()),
+                        role.epoch(),
+                        role.logEnd(),
+                        role.highWatermark(),
+                        ABSENT,
+                        asOf,
+                        false));
+            case LoggedChange.Truncated cut ->
+                all.add(new ReplicaReport(
+                        index,
+                        cut.time(),
+                        cut.broker(),
+                        Optional.empty(),
+                        ABSENT,
+                        cut.logEnd().orElse(ABSENT),
+                        ABSENT,
+                        cut.truncatedTo(),
+                        asOf,
+                        cut.recovery()));
+            case LoggedChange change ->
+                otherChanges
+                        .computeIfAbsent(partition, name -> new ArrayList<>())
+                        .add(new Logged<>(index, change));
+            case PartitionReport.Leadership _, PartitionReport.Gone _ -> {}
         }
     }
 

@@ -116,12 +116,15 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     @Override
     public Object yaml() {
         Map<String, Object> value = new LinkedHashMap<>();
-        if (links instanceof Between between) {
-            value.put("from", between.from().map(Selector::yaml).orElse(NameSyntax.CLIENTS));
-            value.put("to", between.to().yaml());
-        } else if (links instanceof OfGroup ofGroup) {
-            value.put("links", YamlValue.keyword(ofGroup.group()));
-            ofGroup.node().ifPresent(node -> value.put("node", node.yaml()));
+        switch (links) {
+            case Between between -> {
+                value.put("from", between.from().map(Selector::yaml).orElse(NameSyntax.CLIENTS));
+                value.put("to", between.to().yaml());
+            }
+            case OfGroup ofGroup -> {
+                value.put("links", YamlValue.keyword(ofGroup.group()));
+                ofGroup.node().ifPresent(node -> value.put("node", node.yaml()));
+            }
         }
         value.putAll(LinkEffects.settings(effect, direction));
         return value;
@@ -129,13 +132,14 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
 
     @Override
     public Fault mapSelectors(UnaryOperator<Selector> replacement) {
-        if (links instanceof Between between) {
-            Selector to = replacement.apply(between.to());
-            return new LinkFault(effect, direction, new Between(between.from().map(replacement), to));
-        }
-        OfGroup ofGroup = (OfGroup) links;
-        return new LinkFault(
-                effect, direction, new OfGroup(ofGroup.group(), ofGroup.node().map(replacement)));
+        Links mapped = switch (links) {
+            case Between(var from, var to) -> {
+                Selector newTo = replacement.apply(to);
+                yield new Between(from.map(replacement), newTo);
+            }
+            case OfGroup(var group, var node) -> new OfGroup(group, node.map(replacement));
+        };
+        return new LinkFault(effect, direction, mapped);
     }
 
     /** Returns a copy with another transactional id in its filter, if it has a filter. */
@@ -168,9 +172,11 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
 
     /** Returns the links that must not use TLS, if the fault acts on single messages that TLS would hide. */
     private Optional<Capability> readableLinks() {
-        boolean toControllers = links instanceof Between between
-                ? between.to().isController()
-                : List.of(LinkGroup.CONTROLLER, LinkGroup.QUORUM).contains(((OfGroup) links).group());
+        boolean toControllers = switch (links) {
+            case Between between -> between.to().isController();
+            case OfGroup ofGroup ->
+                List.of(LinkGroup.CONTROLLER, LinkGroup.QUORUM).contains(ofGroup.group());
+        };
         boolean ofClients = onClientLinks().equals(Optional.of(this));
         return effect instanceof FrameEffect && !toControllers && !isOnInstances()
                 ? Optional.of(ofClients ? Capability.PLAINTEXT_CLIENT_LINKS : Capability.PLAINTEXT_NODE_LINKS)
@@ -189,9 +195,10 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
         if (isOnInstances()) {
             return Optional.of(this);
         }
-        Links ofClients = links instanceof Between between
-                ? new Between(Optional.empty(), between.to())
-                : new OfGroup(LinkGroup.CLIENT, ((OfGroup) links).node());
+        Links ofClients = switch (links) {
+            case Between between -> new Between(Optional.empty(), between.to());
+            case OfGroup ofGroup -> new OfGroup(LinkGroup.CLIENT, ofGroup.node());
+        };
         // Clients and nodes send different requests, so a frame effect has no equivalent.
         return effect instanceof FrameEffect && !ofClients.equals(links)
                 ? Optional.empty()
@@ -215,11 +222,11 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     }
 
     private boolean isOnInstances() {
-        return links instanceof Between between
-                ? between.from().filter(Selector::isInstance).isPresent()
-                        && !between.to().isInstance()
-                : ((OfGroup) links).group() == LinkGroup.CLIENT
-                        && ((OfGroup) links).node().filter(Selector::isInstance).isPresent();
+        return switch (links) {
+            case Between(var from, var to) -> from.filter(Selector::isInstance).isPresent() && !to.isInstance();
+            case OfGroup(var group, var node) ->
+                group == LinkGroup.CLIENT && node.filter(Selector::isInstance).isPresent();
+        };
     }
 
     @Override
@@ -248,16 +255,17 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
 
     /** Prepares the injection, even before the cluster has started. Returns empty if no link matches. */
     public Optional<Injection> inject(BrokerCluster cluster, LinkMesh mesh) {
-        if (links instanceof Between between) {
-            return LinkInjection.ofLinkFault(cluster, mesh, on(between), this);
-        }
-        // A group is recorded as it was written, so it is reversed only here, and the same way in a replay.
-        OfGroup group = (OfGroup) links;
-        boolean pushed = group.group() == LinkGroup.FETCH
-                && cluster.target().replication() == Replication.PUSH
-                && !(effect instanceof FrameEffect);
-        return LinkInjection.ofLinkFault(
-                cluster, mesh, on(group), pushed ? new LinkFault(effect, direction.reversed(), links) : this);
+        return switch (links) {
+            case Between between -> LinkInjection.ofLinkFault(cluster, mesh, on(between), this);
+            case OfGroup group -> {
+                // A group is recorded as it was written, so it is reversed only here, and the same way in a replay.
+                boolean pushed = group.group() == LinkGroup.FETCH
+                        && cluster.target().replication() == Replication.PUSH
+                        && !(effect instanceof FrameEffect);
+                yield LinkInjection.ofLinkFault(
+                        cluster, mesh, on(group), pushed ? new LinkFault(effect, direction.reversed(), links) : this);
+            }
+        };
     }
 
     /** Returns whether the fault refers to no role and no partition, which exist only in a running cluster. */

@@ -88,13 +88,13 @@ public record Schedule(List<NamedSelector> nodes, List<ScheduleEntry> entries) {
         Duration end = Duration.ZERO;
         Duration last = Duration.ZERO;
         for (ScheduleEntry entry : entries) {
-            if (entry instanceof ScheduleEntry.Sleep sleep) {
-                end = end.plus(sleep.time());
-            } else if (entry instanceof ScheduleEntry.Wait wait) {
-                end = end.plus(wait.delay());
-            } else if (entry instanceof FaultSpec fault) {
-                end = (fault.isStep() ? end : fault.anchor().earliestTime())
-                        .plus(fault.lastsToTheEnd() ? Duration.ZERO : fault.duration());
+            switch (entry) {
+                case ScheduleEntry.Sleep sleep -> end = end.plus(sleep.time());
+                case ScheduleEntry.Wait wait -> end = end.plus(wait.delay());
+                case FaultSpec fault ->
+                    end = (fault.isStep() ? end : fault.anchor().earliestTime())
+                            .plus(fault.lastsToTheEnd() ? Duration.ZERO : fault.duration());
+                case ScheduleEntry.Heal _ -> {}
             }
             last = ObjectUtils.max(last, end);
         }
@@ -111,18 +111,19 @@ public record Schedule(List<NamedSelector> nodes, List<ScheduleEntry> entries) {
         Duration limit = ScheduleEntry.Wait.defaultLimit(roleTimeout);
         Duration end = Duration.ZERO;
         for (ScheduleEntry entry : entries) {
-            if (entry instanceof ScheduleEntry.Sleep sleep) {
-                end = end.plus(sleep.time());
-            } else if (entry instanceof ScheduleEntry.Wait wait) {
-                end = end.plus(wait.within().orElse(limit)).plus(wait.delay());
-            } else if (entry instanceof FaultSpec fault) {
-                end = end.plus(fault.anchor().earliestTime())
-                        .plus(fault.anchor() instanceof Anchor.On on ? on.delay() : Duration.ZERO)
-                        .plus(fault.lastsToTheEnd() ? Duration.ZERO : fault.duration())
-                        .plus(limit.multipliedBy(
-                                fault.fault().endsByItself()
-                                        ? fault.fault().selectors().size() + 1L
-                                        : 1));
+            switch (entry) {
+                case ScheduleEntry.Sleep sleep -> end = end.plus(sleep.time());
+                case ScheduleEntry.Wait wait ->
+                    end = end.plus(wait.within().orElse(limit)).plus(wait.delay());
+                case FaultSpec fault ->
+                    end = end.plus(fault.anchor().earliestTime())
+                            .plus(fault.anchor() instanceof Anchor.On on ? on.delay() : Duration.ZERO)
+                            .plus(fault.lastsToTheEnd() ? Duration.ZERO : fault.duration())
+                            .plus(limit.multipliedBy(
+                                    fault.fault().endsByItself()
+                                            ? fault.fault().selectors().size() + 1L
+                                            : 1));
+                case ScheduleEntry.Heal _ -> {}
             }
         }
         return end;

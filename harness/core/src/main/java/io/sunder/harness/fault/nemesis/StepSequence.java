@@ -129,21 +129,21 @@ final class StepSequence {
 
     /** Returns whether the next entry may follow. */
     private boolean take(int index) {
-        ScheduleEntry entry = entries.get(index);
-        if (entry instanceof Sleep sleep) {
+        return switch (entries.get(index)) {
             // Like a fault with 'at', the first step counts from the start of the workload.
-            return sleep(index == 0 ? Duration.ZERO : clock.now(), sleep.time());
-        } else if (entry instanceof Wait wait) {
-            return await(wait);
-        }
-        watchForChangeAfter(index);
-        if (entry instanceof Heal heal) {
-            return heal.faults().stream().allMatch(this::heal);
-        }
-        FaultSpec spec = (FaultSpec) entry;
-        boolean precedesStep =
-                index + 1 < entries.size() && entries.get(index + 1).isStep();
-        return spec.atStart() || !(spec.isStep() || precedesStep) || complete(fault(spec.id()));
+            case Sleep sleep -> sleep(index == 0 ? Duration.ZERO : clock.now(), sleep.time());
+            case Wait wait -> await(wait);
+            case Heal heal -> {
+                watchForChangeAfter(index);
+                yield heal.faults().stream().allMatch(this::heal);
+            }
+            case FaultSpec spec -> {
+                watchForChangeAfter(index);
+                boolean precedesStep =
+                        index + 1 < entries.size() && entries.get(index + 1).isStep();
+                yield spec.atStart() || !(spec.isStep() || precedesStep) || complete(fault(spec.id()));
+            }
+        };
     }
 
     /** Starts the watch of the next wait early if it awaits a change, which the entry before it may cause at once. */

@@ -190,16 +190,18 @@ final class CommittedMetadata {
         public void changed(MetadataChange.State state) {
             Change change = new Change(recordOffset, state, recordSequence);
             changes.add(change);
-            if (state instanceof MetadataChange.Partition partition) {
-                String name = partition.partition();
-                update(List.of(PartitionName.topicOf(name), name), change);
-            } else if (state instanceof MetadataChange.Config config) {
-                update(List.of(config.topic(), config.broker(), config.name()), change);
-            } else if (state instanceof MetadataChange.Broker broker) {
-                update(List.of("", broker.broker()), change);
-            } else if (state instanceof MetadataChange.DeletedTopic deleted) {
-                names.remove(deleted.topic());
-                latest.keySet().removeIf(key -> key.get(0).equals(deleted.topic()));
+            switch (state) {
+                case MetadataChange.Partition partition -> {
+                    String name = partition.partition();
+                    update(List.of(PartitionName.topicOf(name), name), change);
+                }
+                case MetadataChange.Config config ->
+                    update(List.of(config.topic(), config.broker(), config.name()), change);
+                case MetadataChange.Broker broker -> update(List.of("", broker.broker()), change);
+                case MetadataChange.DeletedTopic deleted -> {
+                    names.remove(deleted.topic());
+                    latest.keySet().removeIf(key -> key.get(0).equals(deleted.topic()));
+                }
             }
         }
 

@@ -142,19 +142,28 @@ final class MetadataOrder {
         long sequence = entry.sequence() + shift;
         if (shift == 0) {
             return entry;
-        } else if (entry instanceof TraceMessage message) {
-            return message.numbered(sequence, renumbered(message.request()));
-        } else if (entry instanceof MessageDelivery delivery) {
-            return new MessageDelivery(
-                    sequence,
-                    entry.timeNanos(),
-                    entry.eventsBefore(),
-                    renumbered(delivery.message()),
-                    delivery.delivered());
         }
-        TraceGap gap = (TraceGap) entry;
-        return new TraceGap(
-                sequence, gap.timeNanos(), gap.eventsBefore(), gap.kind(), gap.from(), gap.to(), gap.detail());
+        return switch (entry) {
+            case TraceMessage message -> message.numbered(sequence, renumbered(message.request()));
+            case MessageDelivery delivery ->
+                new MessageDelivery(
+                        sequence,
+                        entry.timeNanos(),
+                        entry.eventsBefore(),
+                        renumbered(delivery.message()),
+                        delivery.delivered());
+            case TraceGap gap ->
+                new TraceGap(
+                        sequence, gap.timeNanos(), gap.eventsBefore(), gap.kind(), gap.from(), gap.to(), gap.detail());
+            case MetadataChange change ->
+                new MetadataChange(
+                        sequence,
+                        change.timeNanos(),
+                        change.eventsBefore(),
+                        change.metadataOffset(),
+                        change.initial(),
+                        change.state());
+        };
     }
 
     private long renumbered(long sequence) {

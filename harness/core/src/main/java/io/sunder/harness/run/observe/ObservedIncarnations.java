@@ -64,12 +64,12 @@ public final class ObservedIncarnations {
     }
 
     private static boolean follows(PartitionReport report, Moment moment) {
-        if (report instanceof Leadership state && state.asOf().isPresent()) {
-            return state.asOf().getAsLong() > moment.event;
-        } else if (report instanceof PartitionReport.Polled polled
-                && polled.asOf().isPresent()) {
-            return polled.asOf().getAsLong() > moment.event;
-        }
-        return report instanceof LoggedChange change ? change.time() > moment.nanos : !moment.equals(NEVER);
+        return switch (report) {
+            case Leadership state when state.asOf().isPresent() -> state.asOf().getAsLong() > moment.event;
+            case PartitionReport.Polled polled
+            when polled.asOf().isPresent() -> polled.asOf().getAsLong() > moment.event;
+            case LoggedChange change -> change.time() > moment.nanos;
+            case Leadership _, PartitionReport.Polled _, PartitionReport.Gone _ -> !moment.equals(NEVER);
+        };
     }
 }

@@ -186,12 +186,11 @@ public final class RunJournal implements AutoCloseable {
     public void fault(FaultEvent event) {
         recorder.record(event);
         confirmStates();
-        if (event instanceof FaultEvent.Begun begun) {
-            print("begin", event, begun.trigger().map(trigger -> "since " + trigger));
-        } else if (event instanceof FaultEvent.Witnessed seen) {
-            print("witness", event, Optional.of(seen.witness()));
-        } else if (event instanceof FaultEvent.Ended end) {
-            print("end", event, end.error().or(end::witness).or(end::note));
+        switch (event) {
+            case FaultEvent.Begun begun -> print("begin", event, begun.trigger().map(trigger -> "since " + trigger));
+            case FaultEvent.Witnessed seen -> print("witness", event, Optional.of(seen.witness()));
+            case FaultEvent.Ended end ->
+                print("end", event, end.error().or(end::witness).or(end::note));
         }
     }
 

@@ -57,6 +57,18 @@ class MetadataOrderTest {
     }
 
     @Test
+    void aChangeThatKeepsItsPlaceIsRenumberedAfterAnInsertion() {
+        order.holdAfter(-1);
+        order.add(entry(0));
+        order.insert(change(1, 70), -1);
+        order.insert(change(2, 71), Long.MAX_VALUE);
+        order.holdAfter(Long.MAX_VALUE);
+
+        assertThat(out).hasSize(3).extracting(TraceEntry::sequence).isSorted().doesNotHaveDuplicates();
+        assertThat(out.getLast()).extracting("metadataOffset").isEqualTo(71L);
+    }
+
+    @Test
     void aChangeWhoseEffectsWereAlreadyPassedOnIsAGap() {
         int entries = 200_010;
         order.holdAfter(-1);
