@@ -17,11 +17,9 @@ record LoadedTrace(TraceFile.Fingerprint fingerprint, TraceSummary summary, List
      * which reports the error.
      */
     static CompletableFuture<Optional<LoadedTrace>> start(Path file) {
-        return CompletableFuture.supplyAsync(() -> load(file), task -> {
-            Thread thread = new Thread(task, "trace-loader");
-            thread.setDaemon(true);
-            thread.start();
-        });
+        return CompletableFuture.supplyAsync(
+                () -> load(file),
+                task -> Thread.ofPlatform().daemon().name("trace-loader").start(task));
     }
 
     private static Optional<LoadedTrace> load(Path file) {

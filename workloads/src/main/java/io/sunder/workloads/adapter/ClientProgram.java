@@ -97,9 +97,7 @@ final class ClientProgram {
         } catch (IOException e) {
             throw new ProgramException.Fatal("the program cannot be started: " + e.getMessage());
         }
-        Thread reader = new Thread(this::readOutput, "client-program-" + process.pid());
-        reader.setDaemon(true);
-        reader.start();
+        Thread.ofPlatform().daemon().name("client-program-" + process.pid()).start(this::readOutput);
     }
 
     /**

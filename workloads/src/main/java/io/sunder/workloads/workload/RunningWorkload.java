@@ -217,8 +217,7 @@ public final class RunningWorkload implements AutoCloseable {
         for (int i = 0; i < workers.size(); i++) {
             Runnable work = workers.get(i);
             String name = "workload-" + role + "-" + (i + 1);
-            Thread thread = new Thread(() -> runGuarded(name, work), name);
-            thread.setDaemon(true);
+            Thread thread = Thread.ofPlatform().daemon().name(name).unstarted(() -> runGuarded(name, work));
             group.add(thread);
             thread.start();
         }

@@ -1,9 +1,12 @@
 package io.sunder.harness.broker;
 
 import io.sunder.harness.error.ClusterException;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.Utf8Entry;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +17,8 @@ import java.util.zip.ZipFile;
 
 /** Reads the names and the strings in the classes of a jar, without loading them. */
 public final class ClassConstants {
+
+    private static final int MAJOR_VERSION_OFFSET = 6;
 
     private ClassConstants() {}
 
@@ -27,9 +32,8 @@ public final class ClassConstants {
             try (ZipFile zip = new ZipFile(jar.toFile())) {
                 for (ZipEntry entry : Collections.list(zip.entries())) {
                     if (entry.getName().endsWith(".class")) {
-                        try (DataInputStream in =
-                                new DataInputStream(new BufferedInputStream(zip.getInputStream(entry)))) {
-                            action.accept(entry.getName(), textConstants(in));
+                        try (InputStream in = zip.getInputStream(entry)) {
+                            action.accept(entry.getName(), textConstants(in.readAllBytes()));
                         }
                     }
                 }
@@ -37,23 +41,19 @@ public final class ClassConstants {
         });
     }
 
-    /** Returns the text entries of a class file's constant pool (The Java Virtual Machine Specification, 4.4). */
-    private static List<String> textConstants(DataInputStream in) throws IOException {
-        in.skipNBytes(Integer.BYTES + 2 * Short.BYTES); // magic number and version
-        List<String> texts = new ArrayList<>();
-        int remaining = in.readUnsignedShort() - 1;
-        while (remaining > 0) {
-            int tag = in.readUnsignedByte();
-            switch (tag) {
-                case 1 -> texts.add(in.readUTF());
-                case 7, 8, 16, 19, 20 -> in.skipNBytes(2);
-                case 15 -> in.skipNBytes(3);
-                case 3, 4, 9, 10, 11, 12, 17, 18 -> in.skipNBytes(4);
-                case 5, 6 -> in.skipNBytes(8);
-                default -> throw new IOException("a class has a constant of the unknown type " + tag);
+    private static List<String> textConstants(byte[] classFile) throws IOException {
+        try {
+            // The parser refuses the classes of a later Java, which a jar may have for other JVMs.
+            ByteBuffer.wrap(classFile).putShort(MAJOR_VERSION_OFFSET, (short) ClassFile.latestMajorVersion());
+            List<String> texts = new ArrayList<>();
+            for (PoolEntry constant : ClassFile.of().parse(classFile).constantPool()) {
+                if (constant instanceof Utf8Entry text) {
+                    texts.add(text.stringValue());
+                }
             }
-            remaining -= tag == 5 || tag == 6 ? 2 : 1; // a long or a double takes two entries
+            return texts;
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new IOException("a class is damaged", e);
         }
-        return texts;
     }
 }

@@ -147,9 +147,7 @@ public record RealToxiproxy(InetSocketAddress api, InetAddress host, String pref
             call.run();
             return true;
         });
-        Thread thread = new Thread(task, "sunder-toxiproxy");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("sunder-toxiproxy").start(task);
         try {
             task.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {

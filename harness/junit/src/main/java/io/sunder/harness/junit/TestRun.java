@@ -93,9 +93,7 @@ final class TestRun implements RunListener, AutoCloseable {
         LoggerFactory.getILoggerFactory();
         TestRun run = new TestRun(settings, fullScenario, console);
         Runtime.getRuntime().addShutdownHook(run.shutdownHook);
-        Thread thread = new Thread(() -> run.execute(execution), "sunder-test-run");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("sunder-test-run").start(() -> run.execute(execution));
         try {
             run.get(run.live);
             return run;

@@ -48,8 +48,7 @@ final class HistoryWriter implements Closeable {
     HistoryWriter(Path file, OutputStream out) {
         this.file = file;
         this.out = out;
-        this.thread = new Thread(this::run, "history-writer");
-        thread.setDaemon(true);
+        this.thread = Thread.ofPlatform().daemon().name("history-writer").unstarted(this::run);
         thread.start();
     }
 

@@ -14,10 +14,7 @@ public final class ScriptGuard {
     }
 
     public static Thread watch() {
-        Thread thread = new Thread(ScriptGuard::exitWithoutScript, "sunder-script-guard");
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
+        return Thread.ofPlatform().daemon().name("sunder-script-guard").start(ScriptGuard::exitWithoutScript);
     }
 
     private static void exitWithoutScript() {

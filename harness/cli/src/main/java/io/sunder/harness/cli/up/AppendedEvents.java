@@ -97,8 +97,7 @@ final class AppendedEvents implements AutoCloseable {
         this.history = history;
         this.clock = clock;
         Files.createFile(file);
-        this.tailer = new Thread(() -> tail(file), "appended-events");
-        tailer.setDaemon(true);
+        this.tailer = Thread.ofPlatform().daemon().name("appended-events").unstarted(() -> tail(file));
         tailer.start();
     }
 

@@ -73,9 +73,7 @@ public final class ControlSocket implements AutoCloseable {
     }
 
     private static void start(Runnable task) {
-        Thread thread = new Thread(task, "control-socket");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("control-socket").start(task);
     }
 
     /** Returns the runs that currently accept commands, given a store or a run directory. */

@@ -22,9 +22,7 @@ class NemesisClock {
     }
 
     void startThread(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name(name).start(task);
     }
 
     /** Runs a task at a time. Until then, its thread does not compete with the others for this monitor. */

@@ -150,11 +150,8 @@ public final class Console implements AutoCloseable {
 
     /** Starts a thread that reports the duration of long phases until {@link #close}, and returns this console. */
     public synchronized Console ticking() {
-        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "console");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name("console").factory());
         long millis = TICK_INTERVAL.toMillis();
         var _ = executor.scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS);
         ticker = Optional.of(executor);

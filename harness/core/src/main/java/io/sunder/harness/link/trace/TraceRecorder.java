@@ -162,11 +162,8 @@ public final class TraceRecorder implements AutoCloseable {
     }
 
     private void startThread() {
-        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(work -> {
-            Thread created = new Thread(work, "sunder-trace");
-            created.setDaemon(true);
-            return created;
-        });
+        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name("sunder-trace").factory());
         var _ = executor.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         thread = Optional.of(executor);
     }

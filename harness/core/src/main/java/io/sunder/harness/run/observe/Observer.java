@@ -79,11 +79,9 @@ public final class Observer implements AutoCloseable {
         this.brokers = brokers;
         this.recoveryCriterion = recoveryCriterion;
         watched.addAll(topics);
-        this.threads = Executors.newScheduledThreadPool(3 * brokers.numbers().size() + 4, task -> {
-            Thread thread = new Thread(task, "observer");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.threads = Executors.newScheduledThreadPool(
+                3 * brokers.numbers().size() + 4,
+                Thread.ofPlatform().daemon().name("observer").factory());
         for (int broker : brokers.numbers()) {
             ObserverConnection connection = connect(broker);
             repeat(rate.interval(INTERVAL), () -> pollMetadata(broker, connection));

@@ -52,8 +52,7 @@ public final class SuspensionDetector implements AutoCloseable {
         this.wallMillis = wallMillis;
         this.lastRun = runNanos.getAsLong();
         this.lastWall = wallMillis.getAsLong();
-        this.thread = new Thread(() -> watch(clock, log), "suspension-detector");
-        thread.setDaemon(true);
+        this.thread = Thread.ofPlatform().daemon().name("suspension-detector").unstarted(() -> watch(clock, log));
     }
 
     public void start() {

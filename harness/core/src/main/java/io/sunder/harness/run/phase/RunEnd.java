@@ -282,9 +282,7 @@ final class RunEnd {
     }
 
     private FinalReader.Extent read(Set<String> deleted) {
-        Thread aborter = new Thread(this::abortReadOnStop, "final-read-abort");
-        aborter.setDaemon(true);
-        aborter.start();
+        Thread aborter = Thread.ofPlatform().daemon().name("final-read-abort").start(this::abortReadOnStop);
         try {
             return workload.finalRead(timeout, deleted);
         } finally {

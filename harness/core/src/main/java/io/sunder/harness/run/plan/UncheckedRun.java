@@ -26,9 +26,7 @@ public record UncheckedRun(RunDirectory directory, Runnable closeFiles) {
 
     /** Closes the files, and prints the command that checks them. The run's own console may be silent. */
     void abandon() {
-        Thread closer = new Thread(closeFiles, "close-files");
-        closer.setDaemon(true);
-        closer.start();
+        Thread closer = Thread.ofPlatform().daemon().name("close-files").start(closeFiles);
         try {
             closer.join(CLOSE_TIMEOUT.toMillis());
         } catch (InterruptedException e) {

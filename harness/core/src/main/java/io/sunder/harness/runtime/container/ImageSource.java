@@ -104,9 +104,7 @@ record ImageSource(
      */
     private Optional<String> attempt(String image, Callable<Object> pull) {
         FutureTask<Object> task = new FutureTask<>(pull);
-        Thread thread = new Thread(task, "sunder-pull");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("sunder-pull").start(task);
         String reason = "the pull has stalled or ended early";
         try {
             task.get();

@@ -44,11 +44,8 @@ public final class Deployment implements AutoCloseable {
     /** Ends what has been started, in the reverse order. */
     private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
 
-    private final ScheduledExecutorService supervisor = Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread thread = new Thread(work, "sunder-instances");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService supervisor = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("sunder-instances").factory());
 
     private volatile boolean restartingAfterFailure;
 

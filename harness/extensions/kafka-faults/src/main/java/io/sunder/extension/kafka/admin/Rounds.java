@@ -27,8 +27,7 @@ public final class Rounds {
     public Rounds(String threadName, Duration pause, Runnable round) {
         this.pause = pause;
         this.round = round;
-        this.thread = new Thread(this::repeat, threadName);
-        thread.setDaemon(true);
+        this.thread = Thread.ofPlatform().daemon().name(threadName).unstarted(this::repeat);
     }
 
     /** Reads the key {@code every}: the pause between two rounds. */

@@ -162,11 +162,8 @@ public final class MetadataWorkload implements AutoCloseable {
         this.random = run.clock()
                 .random(run.scenario().seed(), Workload.METADATA_RATE.key().hashCode());
         this.threads = Executors.newScheduledThreadPool(
-                1 + Brokers.of(cluster).numbers().size(), task -> {
-                    Thread thread = new Thread(task, "metadata-workload");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                1 + Brokers.of(cluster).numbers().size(),
+                Thread.ofPlatform().daemon().name("metadata-workload").factory());
     }
 
     void start() {

@@ -80,9 +80,7 @@ final class ContainerWorker implements WorkerHost.WorkerProcess {
         ClusterException.wrapIo(
                 "the debugger's port " + port + " cannot be opened",
                 () -> debuggers.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
-        Thread acceptor = new Thread(this::forwardDebuggers, "sunder-debugger");
-        acceptor.setDaemon(true);
-        acceptor.start();
+        Thread.ofPlatform().daemon().name("sunder-debugger").start(this::forwardDebuggers);
     }
 
     private void forwardDebuggers() {

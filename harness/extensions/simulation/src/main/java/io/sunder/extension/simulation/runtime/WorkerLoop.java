@@ -85,9 +85,7 @@ public final class WorkerLoop {
         SimulatorJvm.initialize(LibraryHooks.RESTORED_FIELDS);
         ApplicationClasses.install(LibraryHooks.class);
         BlockingQueue<String> requests = new LinkedBlockingQueue<>();
-        Thread reader = new Thread(() -> readRequests(requests), "requests");
-        reader.setDaemon(true);
-        reader.start();
+        Thread.ofPlatform().daemon().name("requests").start(() -> readRequests(requests));
         WorkerLoop loop = new WorkerLoop(driver);
         Kind result = Kind.FINISHED;
         while (result != Kind.FAILED) {
