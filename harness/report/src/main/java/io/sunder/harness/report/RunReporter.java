@@ -4,8 +4,8 @@ import io.sunder.harness.decision.Decision;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.runner.ResultListener;
 import io.sunder.harness.runner.RunResult;
+import io.sunder.harness.runner.RunResultListener;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.trace.TraceFile;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Renders the results of one run: its HTML report and, for a user at a terminal, its timeline and its decision. */
-public final class RunReporter implements ResultListener {
+public final class RunReporter implements RunResultListener {
     private final ReportPreparation preparation = new ReportPreparation();
     private final Optional<Console> terminal;
     private final BiConsumer<RunResult, Decision> announcement;

@@ -25,11 +25,11 @@ public final class OngoingRuns {
     /** One for each active run, because a run may stop only its own cluster. */
     private final Set<Interruption> active = ConcurrentHashMap.newKeySet();
 
-    private final Supplier<? extends ResultListener> listeners;
+    private final Supplier<? extends RunResultListener> listeners;
     private volatile boolean stopped;
 
     /** Creates an empty set. Each run gets a new listener from {@code listeners}. */
-    public OngoingRuns(Supplier<? extends ResultListener> listeners) {
+    public OngoingRuns(Supplier<? extends RunResultListener> listeners) {
         this.listeners = listeners;
         // Initialize SLF4J now: threads that race to do so would get substitute loggers.
         LoggerFactory.getILoggerFactory();

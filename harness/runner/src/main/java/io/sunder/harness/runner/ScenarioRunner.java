@@ -48,7 +48,7 @@ public final class ScenarioRunner {
     private final Console console;
     private final Interruption stop;
     private final Clock clock;
-    private final ResultListener results;
+    private final RunResultListener results;
     private boolean keepData;
     private Optional<ExternalClients> externalClients = Optional.empty();
     private Function<RunResult, List<? extends Criterion>> criteria;
@@ -58,7 +58,7 @@ public final class ScenarioRunner {
      * requested.
      */
     public ScenarioRunner(
-            RunSettings settings, Console console, Interruption stop, Clock clock, ResultListener results) {
+            RunSettings settings, Console console, Interruption stop, Clock clock, RunResultListener results) {
         this.written = settings;
         this.settings = UniqueNames.apply(settings, RunNames.unique()).withRandomFaults(clock);
         this.console = console;

@@ -103,7 +103,7 @@ class GoneTopicIT {
         RunSettings settings = new RunSettings(scenario, store, new LinkEngine.Auto(), Duration.ofSeconds(60));
         Deletion deletion = new Deletion();
         RunResult result = new ScenarioRunner(
-                        settings, console, new Interruption(), Clock.system(), new ResultListener() {})
+                        settings, console, new Interruption(), Clock.system(), new RunResultListener() {})
                 .execute(Instant.now(), deletion);
 
         String output = printed.toString(StandardCharsets.UTF_8);

@@ -43,7 +43,7 @@ class ScenarioRunnerTest {
         stop.request();
         assertThat(run.verdict()).content().contains("provisional", "sunder check '" + run.history());
 
-        ResultListener listener = new ResultListener() {
+        RunResultListener listener = new RunResultListener() {
             @Override
             public void checked(CheckedHistory checked) {
                 assertThat(run.verdict()).content().doesNotContain("provisional");

@@ -34,7 +34,7 @@ class SilentReplicaIT {
     void isDistinguishedFromAResponsiveReplica(@TempDir Path store) throws InterruptedException {
         RunSettings settings = new RunSettings(
                 ScenarioFile.parse("silent-replica", SCENARIO), store, new LinkEngine.Auto(), Duration.ofSeconds(60));
-        new ScenarioRunner(settings, Console.silent(), new Interruption(), Clock.system(), new ResultListener() {})
+        new ScenarioRunner(settings, Console.silent(), new Interruption(), Clock.system(), new RunResultListener() {})
                 .execute(Instant.now(), new RunListener() {
                     @Override
                     public void started(LiveRun live) {

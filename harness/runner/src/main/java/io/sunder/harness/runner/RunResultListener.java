@@ -9,7 +9,7 @@ import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 
 /** Receives the results of one run as they become known, in the order of these methods. It cannot change them. */
-public interface ResultListener extends HistoryCheck.TraceFollower {
+public interface RunResultListener extends HistoryCheck.TraceFollower {
     @Override
     default void follow(Verdict provisional, HistoryIndex history, TraceFile trace) {}
 
