@@ -24,6 +24,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.TopicRules;
 import io.sunder.harness.run.plan.WorkerRuntime;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.scenario.ClusterSettings;
 import io.sunder.harness.scenario.NodeJvm;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
@@ -196,7 +197,7 @@ public final class Validation {
     /** Returns what the target lacks for the scenario's brokers, properties, features, security and topics. */
     static List<Mismatch> ofCluster(Scenario scenario, Capabilities cluster) {
         Target target = cluster.target();
-        Scenario.ClusterSettings settings = scenario.cluster();
+        ClusterSettings settings = scenario.cluster();
         List<Mismatch> found = new ArrayList<>();
         for (String name : new TreeSet<>(settings.properties().keySet())) {
             if (name.equals(LogDirs.PROPERTY)

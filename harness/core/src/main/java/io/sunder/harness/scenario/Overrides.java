@@ -2,7 +2,6 @@ package io.sunder.harness.scenario;
 
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.error.ScenarioException;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.histories.history.ContractJson;
 import java.util.ArrayList;
 import java.util.Collection;

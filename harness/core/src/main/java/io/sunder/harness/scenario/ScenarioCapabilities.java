@@ -33,7 +33,7 @@ public final class ScenarioCapabilities {
     /** Returns the capabilities on a runtime that has the given ones. */
     public static Capabilities of(Scenario scenario, Set<Capability> ofRuntime) {
         Target target = scenario.target();
-        Scenario.ClusterSettings cluster = scenario.cluster();
+        ClusterSettings cluster = scenario.cluster();
         Map<String, String> properties = cluster.properties();
         Topology topology = target.topology(cluster.brokers(), cluster.controllers());
         LogDirs logDirs = LogDirs.of(properties);

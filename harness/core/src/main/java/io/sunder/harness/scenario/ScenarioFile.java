@@ -12,7 +12,6 @@ import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.io.yaml.ParseErrors;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.Percentile;

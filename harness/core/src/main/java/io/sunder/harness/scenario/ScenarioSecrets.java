@@ -5,7 +5,6 @@ import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.yaml.SecretSettings;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.util.ArrayList;

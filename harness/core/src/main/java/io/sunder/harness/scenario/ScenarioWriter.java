@@ -4,7 +4,6 @@ import io.sunder.harness.broker.Security;
 import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.YamlMapping;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
 import io.sunder.histories.history.Percentile;
 import java.time.Duration;

@@ -10,7 +10,6 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.yaml.ParseErrors;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,6 @@ import io.sunder.harness.io.yaml.Syntax;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import io.sunder.workloads.client.RunNames;

@@ -2,7 +2,6 @@ package io.sunder.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

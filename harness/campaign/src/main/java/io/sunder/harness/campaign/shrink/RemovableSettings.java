@@ -2,9 +2,9 @@ package io.sunder.harness.campaign.shrink;
 
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.broker.KafkaConfiguration;
+import io.sunder.harness.scenario.ClusterSettings;
 import io.sunder.harness.scenario.Defaults;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;

@@ -5,8 +5,8 @@ import static io.sunder.extension.assess.Settings.SOUND_COUNT;
 import io.sunder.extension.assess.input.Configuration;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.scenario.ClusterSettings;
 import io.sunder.harness.scenario.Racks;
-import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.workload.Setting;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ final class Changes {
 
     /** Adds brokers with the settings of the first. If the nodes are in zones, the brokers are then in three. */
     static Configuration threeBrokers(Configuration all) {
-        Scenario.ClusterSettings cluster = all.scenario().cluster();
+        ClusterSettings cluster = all.scenario().cluster();
         if (cluster.brokers() >= SOUND_COUNT) {
             return all;
         }
@@ -53,14 +53,14 @@ final class Changes {
 
     static Configuration threeControllers(Configuration all) {
         Configuration base = new Settings(all.scenario()).isCombined() ? threeBrokers(all) : all;
-        Scenario.ClusterSettings cluster = base.scenario().cluster();
+        ClusterSettings cluster = base.scenario().cluster();
         Configuration larger = base.with(file -> file.with("controllers", SOUND_COUNT)
                 .with("properties", copied(cluster, Node.FIRST_CONTROLLER, cluster.controllers())));
         return all.zones().isEmpty() || new Settings(all.scenario()).isCombined() ? larger : spreadControllers(larger);
     }
 
     /** Returns the properties, with those of the first of some nodes repeated for the new ones, up to three. */
-    private static Map<String, String> copied(Scenario.ClusterSettings cluster, int firstId, int existing) {
+    private static Map<String, String> copied(ClusterSettings cluster, int firstId, int existing) {
         Map<String, String> properties = new HashMap<>(cluster.properties());
         cluster.properties().forEach((key, value) -> {
             for (int index = existing; index < SOUND_COUNT && key.endsWith("@" + firstId); index++) {

@@ -20,6 +20,7 @@ import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.fault.node.RollingFault;
 import io.sunder.harness.fault.node.StopFault;
+import io.sunder.harness.scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -317,7 +318,7 @@ final class FailureScenario {
 
     /** A rack stands for the trial's zone, and a list of all nodes or brokers for all of this cluster. */
     private Selector moved(Selector selector) {
-        Scenario.ClusterSettings own = failure.written().cluster();
+        ClusterSettings own = failure.written().cluster();
         Set<Selector> parts = new HashSet<>(selector.parts());
         if (failure.aimsAt(Weakness.UNCLEAN_ELECTIONS)) {
             List<Integer> replicas = subject.replicas().get(0);

@@ -6,6 +6,7 @@ import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.fault.nemesis.FaultKinds;
 import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.scenario.ClusterSettings;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -125,11 +126,7 @@ class PrivilegesTest {
     @Test
     void everyFieldWithFreeTextHasBeenReviewed() {
         Stream<String> fields = Stream.of(
-                        Scenario.class,
-                        Scenario.ClusterSettings.class,
-                        TopicSpec.class,
-                        RunSettings.class,
-                        ImageSettings.class)
+                        Scenario.class, ClusterSettings.class, TopicSpec.class, RunSettings.class, ImageSettings.class)
                 .flatMap(type -> Stream.of(type.getRecordComponents()))
                 .filter(field -> field.getGenericType().getTypeName().matches(".*\\.(String|Path)\\b.*"))
                 .map(RecordComponent::getName);

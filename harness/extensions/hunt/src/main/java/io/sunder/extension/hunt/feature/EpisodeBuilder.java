@@ -2,7 +2,7 @@ package io.sunder.extension.hunt.feature;
 
 import io.sunder.extension.hunt.template.EpisodeDraw;
 import io.sunder.harness.fault.ClusterNames;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.harness.scenario.ClusterSettings;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;

@@ -5,7 +5,7 @@ import io.sunder.harness.broker.KafkaConfiguration;
 import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.RemoteStore;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.harness.scenario.ClusterSettings;
 import io.sunder.harness.scenario.TopicSpec;
 import java.util.HashMap;
 import java.util.Map;
