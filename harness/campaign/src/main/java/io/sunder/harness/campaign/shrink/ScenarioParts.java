@@ -27,6 +27,10 @@ final class ScenarioParts {
     private static final String RACKS = "racks";
     private static final String WORKLOAD = "workload";
     private static final String WORKLOAD_NAME = "workload.name";
+
+    /** Only locates the programs of an application, so it is no part. */
+    private static final String DIRECTORY = "workload.directory";
+
     private static final Pattern RACK_ROLE = Pattern.compile("\\brack\\(([^()]+)\\)");
 
     /** The keys that set up the cluster and its clients. The others name the test, or say how to check it. */
@@ -153,6 +157,7 @@ final class ScenarioParts {
         for (Part part : parts.reversed()) {
             edited = (paths.contains(part.path()) && !part.path().equals(RACKS)) ? edited.without(part.path()) : edited;
         }
+        edited = paths.contains(WORKLOAD_NAME) ? edited.without(DIRECTORY) : edited;
         if (paths.contains(RACKS)) {
             edited = withBrokersForRacks(edited).without(RACKS);
         }
@@ -227,7 +232,7 @@ final class ScenarioParts {
     private void addSettings(String prefix, String key, YamlValue value) {
         if (value.isMap()) {
             value.map().forEach((name, inner) -> addSettings(prefix + key + " ", name, inner));
-        } else if (!ScenarioDocument.pathOf(value).equals("workload.directory")) { // it only locates the programs
+        } else if (!ScenarioDocument.pathOf(value).equals(DIRECTORY)) {
             boolean isSetup = key.equals(RACKS) || prefix.equals(WORKLOAD + " ");
             parts.add(new Part(label(prefix + key, value), isSetup ? PartKind.SETUP : PartKind.KAFKA_SETTING, value));
         }
