@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Keeps the triggers, waits and heals of a scenario valid when faults are removed. Entries are named by their paths. */
+/** Keeps the triggers, waits and heals of a scenario valid when faults are removed. A path names each entry. */
 record FaultReferences(Scenario scenario, FaultTimes times) {
 
     /** Returns the waits and heals that are only about removed faults. */

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds which {@link ScenarioParts} of a written file an anomaly needs, by removing one at a time, and then shortens its
- * durations. Remembers the edits of each candidate, and the answer for each part.
+ * Finds which {@link ScenarioParts} of a written file an anomaly needs, by removing one at a time, and then shortens
+ * its durations. Remembers the edits of each candidate, and the answer for each part.
  */
 final class PartSearch {
     /** The values to which durations are shortened. */

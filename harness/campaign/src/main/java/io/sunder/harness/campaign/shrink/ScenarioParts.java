@@ -141,8 +141,8 @@ final class ScenarioParts {
     }
 
     /**
-     * Returns the document without some parts and their {@linkplain #withDependents dependents}, and without an expected
-     * verdict, which was about the whole file. It may be invalid.
+     * Returns the document without some parts and their {@linkplain #withDependents dependents}, and without an
+     * expected verdict, which was about the whole file. It may be invalid.
      *
      * @param times new values for some of the {@link #durations}
      */

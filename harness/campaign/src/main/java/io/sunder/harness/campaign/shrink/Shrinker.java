@@ -30,11 +30,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Minimizes a scenario that shows a symptom, by editing its {@link ScenarioDocument}. From a written file it only removes
- * parts, and answers for each. In a generated document it also reduces the load, and returns to Kafka's defaults. A
- * {@link ShrinkStrategy} decides which candidates are good enough, and whether the result must be confirmed. The same
- * results lead to the same decisions, so a new instance on the same directory resumes an interrupted one. Each instance
- * shrinks once.
+ * Minimizes a scenario that shows a symptom, by editing its {@link ScenarioDocument}. From a written file it only
+ * removes parts, and answers for each. In a generated document it also reduces the load, and returns to Kafka's
+ * defaults. A {@link ShrinkStrategy} decides which candidates are good enough, and whether the result must be
+ * confirmed. The same results lead to the same decisions, so a new instance on the same directory resumes an
+ * interrupted one. Each instance shrinks once.
  */
 public final class Shrinker {
     private static final int MAX_PASSES = 3;
@@ -56,7 +56,7 @@ public final class Shrinker {
      * One way to make a scenario smaller.
      *
      * @param name the reduced quantity, such as {@code time limit}
-     * @param candidates returns smaller documents, which may be invalid, the smallest first; none if nothing can be removed
+     * @param candidates returns smaller documents, the smallest first; they may be invalid
      */
     record Reduction(String name, Function<Scenario, List<ScenarioDocument>> candidates) {}
 
