@@ -313,7 +313,9 @@ class ReferenceCampaignTest {
         expect(report, Result.FAILED, "FAILED  a seed 1 shows a regression: premature-commit");
         assertThat(report.results().get(0).findings().attributions()).hasSize(1);
         assertThat(executed).hasSize(1 + 12);
-        assertThat(executed.get(1)).extracting(Scenario::target, Scenario::seed).containsExactly(RELEASE, 1L);
+        assertThat(executed.get(1))
+                .extracting(run -> run.namedTarget().name(), Scenario::seed)
+                .containsExactly(RELEASE, 1L);
     }
 
     @Test
