@@ -234,7 +234,7 @@ final class Checkers {
     }
 
     private Report check(PartitionCheck partition) {
-        Report report = new Report(history, maxExamples, filter);
+        Report report = new Report(history, maxExamples, filter, partition.servingBrokers());
         for (Entry<PartitionCheck> entry : history.valueMismatch().isPresent() ? WITHOUT_VALUES : OF_PARTITIONS) {
             entry.run(partition, " on " + partition.name(), report);
             partition.endCheck();

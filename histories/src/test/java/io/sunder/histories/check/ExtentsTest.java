@@ -64,6 +64,7 @@ class ExtentsTest {
     void truncationsOfOtherOffsetsOrEarlierRecordsAreNotCauses() throws IOException {
         replica(1, 2, "'truncated-to':0,'leo':8");
         role(2, 1, "leader", 1, 0);
+        role(2, 2, "follower", 1, 0);
         acknowledge(5, 4);
         replica(6, 2, "'truncated-to':5,'leo':8");
         replica(6, 3, "'truncated-to':2,'leo':4");

@@ -2,6 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.ReportedRecords;
+import io.sunder.histories.check.finding.ServingBrokers;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionFinalRead;
@@ -65,7 +66,7 @@ public final class PartitionCheck {
     public static final class Scope {
         private final HistoryIndex history;
         private final ShareFetches shareFetches;
-        private final ServedReads servedReads;
+        private final ServingBrokers servingBrokers;
         private final List<ReportedRecords> reportedRecords;
         private final Queue<MissingRecord> missing = new ConcurrentLinkedQueue<>();
         private final Queue<MissingRecord> lost = new ConcurrentLinkedQueue<>();
@@ -74,7 +75,7 @@ public final class PartitionCheck {
         public Scope(HistoryIndex history, TraceFile trace) {
             this.history = history;
             this.shareFetches = new ShareFetches(trace);
-            this.servedReads = new ServedReads(trace);
+            this.servingBrokers = new ServingBrokers(trace);
             this.reportedRecords = Stream.generate(ReportedRecords::new)
                     .limit(history.transactions().any() ? history.partitionCount() : 0)
                     .toList();
@@ -151,10 +152,14 @@ public final class PartitionCheck {
 
     /** Returns a text such as {@code " from broker 3"} for a poll, or an empty one if the trace does not say. */
     String servedBy(long process, long offset, long pollEvent) {
-        return scope.servedReads
-                .broker(clients().consumer(process), name(), offset, pollEvent)
+        return scope.servingBrokers
+                .served(clients().consumer(process), name(), offset, pollEvent)
                 .map(broker -> " from broker " + broker)
                 .orElse("");
+    }
+
+    public ServingBrokers servingBrokers() {
+        return scope.servingBrokers;
     }
 
     public PartitionRules rules() {

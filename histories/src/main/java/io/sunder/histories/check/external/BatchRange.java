@@ -118,13 +118,7 @@ final class BatchRange {
                 detected,
                 kind.isAcknowledgedLoss()
                         ? AnomalyLocations.causesOfLoss(
-                                history,
-                                first.partition(),
-                                offsets,
-                                ruling,
-                                first.acknowledgement().eventsBefore() - 1,
-                                written,
-                                log.event())
+                                history, first.partition(), offsets, ruling, first.broker(), written, log.event())
                         : List.of());
         return Anomaly.of(
                         kind,

@@ -8,6 +8,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.MissingEvidence;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.ApplicationSummary;
@@ -72,6 +73,7 @@ public final class Report {
     }
 
     private final HistoryIndex history;
+    private final ServingBrokers brokers;
     private final FindingContext context;
     private final int maxExamples;
     private final Optional<Predicate<Finding>> filter;
@@ -96,7 +98,13 @@ public final class Report {
      * @param filter selects further findings to keep, as {@link #matches}
      */
     public Report(HistoryIndex history, int maxExamples, Optional<Predicate<Finding>> filter) {
+        this(history, maxExamples, filter, new ServingBrokers(TraceFile.none()));
+    }
+
+    /** Creates a report that consults a trace for the causes of its findings. */
+    public Report(HistoryIndex history, int maxExamples, Optional<Predicate<Finding>> filter, ServingBrokers brokers) {
         this.history = history;
+        this.brokers = brokers;
         this.context = new FindingContext(history);
         this.maxExamples = maxExamples;
         this.filter = filter;
@@ -272,7 +280,7 @@ public final class Report {
                 Stream.concat(
                                 cell.ownExtents.stream(),
                                 cell.locations.values().stream()
-                                        .flatMap(locations -> locations.extents(history).stream()))
+                                        .flatMap(locations -> locations.extents(history, brokers).stream()))
                         .toList(),
                 key.onlyRequired() ? cell.byPartition : Map.of(),
                 key.byContract,
