@@ -135,11 +135,18 @@ final class ElectionTruth {
             if (undecided && !held) {
                 entry.elections.add(reign.asCulprit());
             }
-            // A leader that is elected while it is down may never serve, and then its successor decides.
-            undecided =
-                    held || (undecided && downBy(reign.leader(), reign.nanos()).isPresent());
+            undecided = held || (undecided && mayNotHaveServed(reign));
             present = held;
         }
+    }
+
+    /** A leader that is elected while it is down or paused may never serve, and then its successor decides. */
+    private boolean mayNotHaveServed(Reign reign) {
+        return downBy(reign.leader(), reign.nanos()).isPresent()
+                || faults.stream()
+                        .filter(fault -> fault.beginNanos() <= reign.nanos() && reign.untilNanos <= fault.endNanos())
+                        .flatMap(fault -> fault.effect("pause").valueStream())
+                        .anyMatch(paused -> paused.asInt() == reign.leader());
     }
 
     /**

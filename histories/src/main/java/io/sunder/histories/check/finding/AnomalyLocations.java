@@ -212,7 +212,15 @@ public final class AnomalyLocations {
     /** Identifies the record of a finding by its send, or else by the first event that shows it. */
     private Sighting sighting(FindingPlace place, HistoryIndex history, Records records, ServingBrokers brokers) {
         EventTimes times = history.times();
-        int row = (kind.isLoss() && place.value.isPresent()) ? records.rowOf(place.value.getAsLong()) : Records.NONE;
+        int first = (kind.isLoss() && place.value.isPresent()) ? records.rowOf(place.value.getAsLong()) : Records.NONE;
+        // A retry may have written the value again, at another offset.
+        int row = first == Records.NONE
+                ? first
+                : records.occurrences(first)
+                        .intStream()
+                        .filter(copy -> records.offset(copy) == place.offset)
+                        .findFirst()
+                        .orElse(first);
         if (row != Records.NONE && records.sent(row) && records.firstSeen(row) != Records.NONE) {
             String producer = history.clients().producer(records.process(row));
             return new Sighting(
@@ -221,7 +229,7 @@ public final class AnomalyLocations {
                     times.time(records.firstSeen(row)),
                     true,
                     () -> brokers.acknowledged(producer, partition, place.offset, records.completed(row))
-                            .filter(broker -> records.acked(row)));
+                            .filter(broker -> records.isAcknowledgedOccurrence(row)));
         }
         // A consumer that went back has lost the last record that it had read.
         long offset = kind == AnomalyKind.NONMONOTONIC_POLL ? place.lastOffset : place.offset;

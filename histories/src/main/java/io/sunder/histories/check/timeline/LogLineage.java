@@ -196,7 +196,10 @@ public final class LogLineage {
         List<Term> serving = narrowed(begun, term -> term.endNanos >= record.fromNanos);
         if (writersOf(serving, record.offset).size() > 1) {
             Optional<Integer> broker = record.broker.get();
-            serving = narrowed(serving, term -> term.start != null && broker.equals(Optional.of(term.start.broker())));
+            Optional<Term> responding = serving.stream()
+                    .filter(term -> term.start != null && broker.equals(Optional.of(term.start.broker())))
+                    .findFirst();
+            serving = responding.map(List::of).orElse(serving);
             serving = narrowed(
                     serving,
                     term -> term.grewPast(
