@@ -250,6 +250,19 @@ class HistoryInputsTest {
     }
 
     @Test
+    void aCommandForOneHistoryTakesAShrunkRunAsOne() throws IOException {
+        write("retry/1/sunder.log", "");
+        write("retry/1/history.jsonl", INVALID);
+        write("retry/1/shrink/history.jsonl", VALID);
+
+        sunder("export ~retry --table records").expect(ExitCode.VALID, "a,1,99,");
+        assertThat(outcomes("~retry")).containsExactly("invalid", "valid");
+
+        write("retry/2/history.jsonl", VALID);
+        sunder("export ~retry --table records").expect(ExitCode.USAGE, "there are 3 histories");
+    }
+
+    @Test
     void concatenatedArchivesAreRefused() throws IOException {
         Path both = archive("a.tgz", Map.of("a/history.jsonl", VALID));
         byte[] second = Files.readAllBytes(archive("b.tgz", Map.of("b/history.jsonl", INVALID)));

@@ -1,10 +1,12 @@
 package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.OutputFile;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.ReportFile;
 import io.sunder.harness.runner.StoredVerdict;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,12 @@ record HistoryInput(
         Path origin, List<Path> files, Optional<String> arguments, Supplier<HistorySource> source, boolean temporary) {
     HistoryInput requiring(Requirements more) {
         return new HistoryInput(origin, files, arguments, () -> source.get().requiring(more), temporary);
+    }
+
+    /** Returns whether this history is stored below the directory of a run of Sunder, as its shrinking is. */
+    boolean isInRunOf(HistoryInput other) {
+        RunDirectory run = RunDirectory.of(other.files.getLast().resolveSibling(""));
+        return Files.exists(run.log()) && files.getLast().startsWith(run.path().resolve("shrink"));
     }
 
     /** Returns a source that has a file, for a command that reads its history several times. */

@@ -63,9 +63,9 @@ final class HistoryInputs {
         return only(resolveFiles(files));
     }
 
-    /** Returns the one history of a list. Several are a usage error. */
+    /** Returns the one history of a list. Several are a usage error, except for a run and the runs that shrank it. */
     static HistoryInput only(List<HistoryInput> inputs) {
-        if (inputs.size() > 1) {
+        if (!inputs.stream().skip(1).allMatch(input -> input.isInRunOf(inputs.getFirst()))) {
             throw new UsageException(
                     "there are " + inputs.size() + " histories; name one of them, or the latest run of a"
                             + " directory as DIRECTORY/latest: "
