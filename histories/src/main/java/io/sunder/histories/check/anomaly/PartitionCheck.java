@@ -106,7 +106,7 @@ public final class PartitionCheck {
 
         /** Opens a partition for a checker of transactions. These run on one thread. */
         public PartitionCheck partition(int number) {
-            return opened.computeIfAbsent(number, unused -> new PartitionCheck(this, number));
+            return opened.computeIfAbsent(number, _ -> new PartitionCheck(this, number));
         }
 
         /** Calls {@link PartitionCheck#endCheck} for the partitions that were opened. */
