@@ -89,6 +89,7 @@ public final class LogLineage {
         private long end;
 
         private long epoch;
+        private boolean hadRole;
         private @Nullable Term leading;
     }
 
@@ -105,6 +106,7 @@ public final class LogLineage {
 
     private final List<Term> terms = new ArrayList<>(List.of(new Term(null, Log.INITIAL)));
     private final Map<Integer, Replica> replicas = new HashMap<>();
+    private long firstLoggedEpoch;
 
     /** Replays the reports and the truncations of a partition, which must be ordered by time. */
     public LogLineage(List<ReplicaReport> reports, List<LogTruncation> truncations) {
@@ -139,10 +141,13 @@ public final class LogLineage {
         replica.end = role.logEnd();
         replica.epoch = role.epoch();
         replica.leading = null;
+        if (terms.size() == 1 || (!replica.hadRole && role.logEnd() > 0 && firstLoggedEpoch > 0)) {
+            // Until now, it may have led in an epoch whose start was not logged.
+            terms.get(0).endNanos = role.time();
+        }
+        replica.hadRole = true;
         if (role.leads() && role.logEnd() >= 0) {
-            if (terms.size() == 1 && role.epoch() == 0) {
-                terms.get(0).endNanos = role.time();
-            }
+            firstLoggedEpoch = terms.size() == 1 ? role.epoch() : firstLoggedEpoch;
             replica.leading = new Term(role, new Log(role.logEnd(), terms.size(), replica.log));
             replica.leading.observe(role);
             terms.add(replica.leading);
@@ -204,7 +209,7 @@ public final class LogLineage {
                     serving,
                     term -> term.grewPast(
                             record.offset, record.written ? record.fromNanos : Long.MIN_VALUE, record.toNanos));
-            serving = narrowed(serving, term -> term.start != null);
+            serving = narrowed(serving, term -> term.start != null || term.endNanos >= record.fromNanos);
         }
         return writersOf(serving, record.offset);
     }
