@@ -191,7 +191,7 @@ public final class TraceFile {
 
     /** Returns the summary. This decompresses the file, but does not parse its entries. */
     public TraceSummary summary() {
-        return path.filter(unused -> problem().isEmpty())
+        return path.filter(_ -> problem().isEmpty())
                 .flatMap(file -> new TraceReader(file, Optional.empty()).read())
                 .orElseGet(() -> read(entry -> {}));
     }

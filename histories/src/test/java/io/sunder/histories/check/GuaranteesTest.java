@@ -428,7 +428,7 @@ class GuaranteesTest {
         HistorySource source = source(UNCLEAN + TRUNCATION + "4: send b 20 @ 0", "durability");
         Verdict verdict = HistoryCheck.check(source);
 
-        assertThat(MultiPassCheck.check(source, Findings.DEFAULT_EXAMPLES, directory, 1, unused -> {}))
+        assertThat(MultiPassCheck.check(source, Findings.DEFAULT_EXAMPLES, directory, 1, _ -> {}))
                 .isEqualTo(verdict);
         assertThat(GuaranteesJson.read(JsonMapper.shared().readTree(verdict.toJson())))
                 .isEqualTo(verdict.guarantees());

@@ -107,7 +107,7 @@ class UnknownVerdictsTest extends HistoryCases {
     void aCrashedCheckerIsAHarnessFailure() {
         HistoryIndex history = HistoryIndex.of(HistoryText.write(directory, "1: send a 10 @ 0\n2: read a 0=10"));
         Report report = new Report(history, 1, Optional.empty());
-        Checker<String> broken = (subject, unused) -> {
+        Checker<String> broken = (subject, _) -> {
             throw new IllegalStateException(subject);
         };
         String printed = StandardError.of(

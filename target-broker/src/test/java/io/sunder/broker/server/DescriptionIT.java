@@ -59,7 +59,7 @@ class DescriptionIT {
                 new ByteArraySerializer(),
                 new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS - 1; i++) {
-                Future<RecordMetadata> unused = producer.send(new ProducerRecord<>("t", 0, null, new byte[100]));
+                Future<RecordMetadata> _ = producer.send(new ProducerRecord<>("t", 0, null, new byte[100]));
             }
             producer.send(new ProducerRecord<>("t", 0, null, new byte[100])).get(20, TimeUnit.SECONDS);
         }

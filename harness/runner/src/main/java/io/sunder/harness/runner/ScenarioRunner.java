@@ -83,7 +83,7 @@ public final class ScenarioRunner {
 
     /** Sets what is asked of the run. By default, that is the verdict which its scenario expects. */
     public ScenarioRunner requiring(Function<RunResult, List<? extends Criterion>> criteria) {
-        criteria = criteria;
+        this.criteria = criteria;
         return this;
     }
 

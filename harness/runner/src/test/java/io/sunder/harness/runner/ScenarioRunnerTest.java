@@ -2,6 +2,7 @@ package io.sunder.harness.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -67,6 +68,33 @@ class ScenarioRunnerTest {
         assertThat(steps).containsExactly("checked", "FAILED", "concluded");
         stop.force();
         assertThat(run.verdict()).content().contains("lost-write").doesNotContain("provisional");
+    }
+
+    @Test
+    void whatTheCallerRequiresDecides(@TempDir Path folder) {
+        Scenario scenario = ScenarioFile.parse("s", "name: s");
+        RunSettings settings = new RunSettings(scenario, folder, new LinkEngine.Embedded(), Duration.ofMinutes(1));
+        List<String> results = new ArrayList<>();
+        RunResultListener listener = new RunResultListener() {
+            @Override
+            public void checked(CheckedHistory checked) {}
+
+            @Override
+            public void decided(RunResult result, Decision decision) {
+                results.add(decision.result().name());
+            }
+
+            @Override
+            public void concluded(CheckedHistory checked, RunResult result) {}
+        };
+
+        new ScenarioRunner(settings, Console.silent(), new Interruption(), Clock.system(), listener)
+                .requiring(_ -> List.of(new Criterion.Untested("a fault was omitted")))
+                .conclude(
+                        RunDirectory.of(folder),
+                        HistoryCheck.examine(Path.of("../../histories/examples/healed-partition.jsonl")));
+
+        assertThat(results).containsExactly("UNKNOWN");
     }
 
     @Test

@@ -119,7 +119,7 @@ public final class Report {
         boolean forbiddenByDefault = kind == AnomalyKind.NONMONOTONIC_POLL
                 || (kind.isLoss() && !anomaly.mark().unproven());
         Key key = key(kind, anomaly.ruling().anomalyClass(), anomaly.role(), forbiddenByDefault);
-        Cell cell = cells.computeIfAbsent(key, unused -> new Cell());
+        Cell cell = cells.computeIfAbsent(key, _ -> new Cell());
         cell.count += anomaly.count();
         cell.byPartition.merge(anomaly.place(), anomaly.count(), Long::sum);
         // The missing evidence is a text that can differ for each finding, and the first one is enough.

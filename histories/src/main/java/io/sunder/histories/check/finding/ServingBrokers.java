@@ -72,16 +72,12 @@ public final class ServingBrokers {
         if (part instanceof FetchApi.Result result && !result.batches().isEmpty()) {
             long last = result.batches().get(result.batches().size() - 1).lastOffset();
             add(
-                    all.computeIfAbsent(client, unused -> new ArrayList<>()),
+                    all.computeIfAbsent(client, _ -> new ArrayList<>()),
                     message,
                     result.batches().get(0).baseOffset(),
                     last);
         } else if (part instanceof ProduceApi.Result result && result.baseOffset() >= 0) {
-            add(
-                    all.computeIfAbsent(client, unused -> new ArrayList<>()),
-                    message,
-                    result.baseOffset(),
-                    result.baseOffset());
+            add(all.computeIfAbsent(client, _ -> new ArrayList<>()), message, result.baseOffset(), result.baseOffset());
         }
     }
 

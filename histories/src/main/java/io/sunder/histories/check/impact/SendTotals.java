@@ -51,7 +51,7 @@ final class SendTotals {
             int period = periods.at(fromNanos);
             boolean recovery = period != FaultPeriods.WITHOUT_FAULTS
                     && fromNanos >= periods.all().get(period).activeUntilNanos();
-            SendTotals part = totals.computeIfAbsent(new Part(period, recovery), unused -> new SendTotals());
+            SendTotals part = totals.computeIfAbsent(new Part(period, recovery), _ -> new SendTotals());
             part.failed += slot.failed();
             boolean starting = fromNanos < sends.startNanos() && period == FaultPeriods.WITHOUT_FAULTS;
             boolean measured = !starting && fromNanos < toNanos;

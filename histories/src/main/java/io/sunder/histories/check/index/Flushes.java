@@ -35,7 +35,7 @@ public final class Flushes {
         for (int note = 0; note < send.notes(); note++) {
             if (send.row(note) != Records.NONE) {
                 byPartition
-                        .computeIfAbsent(send.partition(note), unused -> new ArrayList<>())
+                        .computeIfAbsent(send.partition(note), _ -> new ArrayList<>())
                         .add(new Overtaken(send.row(note), flush));
             }
         }

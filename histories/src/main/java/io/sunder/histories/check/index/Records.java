@@ -287,7 +287,7 @@ public final class Records {
         set(copy, COPY);
         set(original, DUPLICATED);
         rowsByDuplicatedValue
-                .computeIfAbsent(values.get(original), unused -> IntArrayList.of(original))
+                .computeIfAbsent(values.get(original), _ -> IntArrayList.of(original))
                 .add(copy);
         shareSend(original, copy);
         secondOffsets.add(new SecondOffset(original, copy, event));
@@ -306,9 +306,7 @@ public final class Records {
         if (!rowsBySharedOffset.containsKey(offset)) {
             conflicts.add(new Conflict(offset, other, row, event));
         }
-        rowsBySharedOffset
-                .computeIfAbsent(offset, unused -> IntArrayList.of(other))
-                .add(row);
+        rowsBySharedOffset.computeIfAbsent(offset, _ -> IntArrayList.of(other)).add(row);
         sortedRowsBySharedOffset.remove(offset);
         set(other, CONFLICTING);
         set(row, CONFLICTING);
@@ -526,7 +524,7 @@ public final class Records {
         IntList rows = rowsAt(offset);
         return rows.size() < 2
                 ? rows
-                : sortedRowsBySharedOffset.computeIfAbsent(offset, unused -> {
+                : sortedRowsBySharedOffset.computeIfAbsent(offset, _ -> {
                     IntList sorted = new IntArrayList(rows);
                     sorted.sort((row, other) -> Long.compare(lastRead(other), lastRead(row)));
                     return sorted;

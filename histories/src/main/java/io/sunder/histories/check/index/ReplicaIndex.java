@@ -92,13 +92,11 @@ public final class ReplicaIndex {
         long highWatermark = event.replicaLogs().highWatermark(log);
         highWatermarks.addLater(highWatermark, event.index());
         highWatermarksByReplica
-                .computeIfAbsent(replica, unused -> new RisingOffsets())
+                .computeIfAbsent(replica, _ -> new RisingOffsets())
                 .addLater(highWatermark, event.index());
         highWatermarkReads.add(new HighWatermarkRead(replica, highWatermark, event.index()));
         if (event.replicaLogs().start(log) == 0) {
-            fullReadEvents
-                    .computeIfAbsent(replica, unused -> new LongArrayList())
-                    .add(event.index());
+            fullReadEvents.computeIfAbsent(replica, _ -> new LongArrayList()).add(event.index());
         }
         if (event.replicaLogs().hasEnd(log)) {
             logEnds.add(new LogEnd(replica, event.replicaLogs().end(log), invoked, event.index()));
@@ -115,7 +113,7 @@ public final class ReplicaIndex {
             findRegressions(previousLog, event, log);
         }
         epochs(event, log);
-        reads.computeIfAbsent(replica, unused -> new ArrayList<>()).add(new ReplicaOffsets(event, log, invoked));
+        reads.computeIfAbsent(replica, _ -> new ArrayList<>()).add(new ReplicaOffsets(event, log, invoked));
         previousLog.replace(event, log, invoked);
     }
 

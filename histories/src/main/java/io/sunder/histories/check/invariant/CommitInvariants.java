@@ -330,7 +330,7 @@ final class CommitInvariants {
     private Optional<Commit> committedBefore(LeaderTenure leadership) {
         return partition
                 .predecessor(leadership)
-                .filter(unused -> leadership.isClean())
+                .filter(_ -> leadership.isClean())
                 .map(partition::committed);
     }
 }

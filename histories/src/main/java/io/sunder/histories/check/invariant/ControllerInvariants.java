@@ -159,7 +159,7 @@ final class ControllerInvariants {
 
     private void report(Anomaly found) {
         List<Anomaly> similar =
-                violations.computeIfAbsent(List.of(found.kind(), found.place()), unused -> new ArrayList<>());
+                violations.computeIfAbsent(List.of(found.kind(), found.place()), _ -> new ArrayList<>());
         if (similar.size() < PartitionViolations.MAX_REPETITIONS) {
             similar.add(found);
         }

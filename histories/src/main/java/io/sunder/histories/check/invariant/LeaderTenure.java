@@ -134,7 +134,7 @@ final class LeaderTenure {
     }
 
     private Progress progress(int follower) {
-        return followers.computeIfAbsent(follower, unused -> new Progress());
+        return followers.computeIfAbsent(follower, _ -> new Progress());
     }
 
     /** Returns the highest log end offset that the leader can have learned of a follower; -1 before any fetch. */

@@ -50,9 +50,9 @@ final class LogBound {
 
     /** Records that the log has no records of any epoch up to the given one at or above an offset. */
     void limit(int epoch, long endOffset) {
-        endOffsets.headMap(epoch, true).replaceAll((unused, end) -> Math.min(end, endOffset));
+        endOffsets.headMap(epoch, true).replaceAll((_, end) -> Math.min(end, endOffset));
         long lowest = Math.max(endOffset, unknownEndOffset(epoch + 1));
-        unknown.headMap(epoch, true).replaceAll((unused, end) -> Math.min(end, lowest));
+        unknown.headMap(epoch, true).replaceAll((_, end) -> Math.min(end, lowest));
     }
 
     /** Returns the bound of the end offset of one epoch. */

@@ -34,7 +34,7 @@ final class PartitionViolations {
 
     /** Returns the violation that has damaged the state, unless a deletion has explained it so far. */
     Optional<Anomaly> damage() {
-        return brokenUnlessDeleted.filter(unused -> partition.keepsAllOffsets()).or(() -> broken);
+        return brokenUnlessDeleted.filter(_ -> partition.keepsAllOffsets()).or(() -> broken);
     }
 
     void add(Anomaly found) {
@@ -87,7 +87,7 @@ final class PartitionViolations {
             allStalls.putAll(stallsIfUnavailable);
         }
         long endSequence = brokenUnlessDeleted
-                .filter(unused -> partition.keepsAllOffsets())
+                .filter(_ -> partition.keepsAllOffsets())
                 .map(FaultySteps::sequence)
                 .orElse(Long.MAX_VALUE);
         Stream<Anomaly> harmless =

@@ -49,7 +49,7 @@ final class ProducerIdRotations {
         for (Step step : body.transactions()) {
             if (step.transactionalId().isEmpty() && step.producerEpoch() == Short.MAX_VALUE) {
                 markerWriters
-                        .computeIfAbsent(step.producerId(), unused -> new HashSet<>())
+                        .computeIfAbsent(step.producerId(), _ -> new HashSet<>())
                         .add(request.fromNode());
             }
         }

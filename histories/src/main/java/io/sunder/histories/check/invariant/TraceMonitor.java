@@ -87,7 +87,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                 .flatMap(partition -> partition.violations(unavailable));
         return Stream.of(ofPartitions, controller.violations(), rotations.violation().stream())
                 .flatMap(found -> found)
-                .filter(unused -> followerFetches > 0)
+                .filter(_ -> followerFetches > 0)
                 .sorted(BY_STEP)
                 .toList();
     }
@@ -116,7 +116,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     List<Anomaly> lastingDamage() {
         return Stream.concat(deletedPartitions.stream(), partitions.values().stream())
                 .flatMap(partition -> partition.damage().stream())
-                .filter(unused -> followerFetches > 0)
+                .filter(_ -> followerFetches > 0)
                 .sorted(BY_STEP)
                 .toList();
     }

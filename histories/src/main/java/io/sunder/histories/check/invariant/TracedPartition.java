@@ -111,7 +111,7 @@ final class TracedPartition {
 
     TracedReplica replica(int id) {
         return replicas.computeIfAbsent(
-                id, unused -> existedBefore ? TracedReplica.unknown(id, firstEpoch) : new TracedReplica(id));
+                id, _ -> existedBefore ? TracedReplica.unknown(id, firstEpoch) : new TracedReplica(id));
     }
 
     /** Returns the current replicas, and the former ones that the trace has shown. */

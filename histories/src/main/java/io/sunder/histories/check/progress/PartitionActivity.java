@@ -87,11 +87,11 @@ final class PartitionActivity {
         sends.failed(send.invokeTime(), event);
         if (send.producer() != Event.UNKNOWN_PRODUCER) {
             byProducer
-                    .computeIfAbsent(send.producer(), unused -> new Attempts(period))
+                    .computeIfAbsent(send.producer(), _ -> new Attempts(period))
                     .failed(send.invokeTime(), event);
         } else if (event.type() == EventType.FAIL) {
             byProcess
-                    .computeIfAbsent(event.process(), unused -> new Attempts(period))
+                    .computeIfAbsent(event.process(), _ -> new Attempts(period))
                     .failed(send.invokeTime(), event);
         } else {
             byProcess.remove(event.process()); // the client continues as another process

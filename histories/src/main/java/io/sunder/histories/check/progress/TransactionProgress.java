@@ -100,8 +100,7 @@ final class TransactionProgress {
     }
 
     private Transactor transactor(String name, boolean named) {
-        return byName.computeIfAbsent(
-                name, unused -> new Transactor(name + " committed no transaction", named, period));
+        return byName.computeIfAbsent(name, _ -> new Transactor(name + " committed no transaction", named, period));
     }
 
     /** Returns the stalls, given the acknowledgements of all partitions. */

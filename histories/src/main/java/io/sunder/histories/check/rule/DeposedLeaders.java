@@ -55,8 +55,7 @@ final class DeposedLeaders {
 
     private long knewBy(int node, Election election) {
         return knewEvents.computeIfAbsent(
-                new Key(node, election),
-                unused -> Math.min(timeline.learnedBy(node, election), fetchedBy(node, election)));
+                new Key(node, election), _ -> Math.min(timeline.learnedBy(node, election), fetchedBy(node, election)));
     }
 
     private Stream<Integer> deposed(Election election) {

@@ -98,7 +98,7 @@ public final class ReplicaCopies {
             polls = new HashMap<>();
             for (ReplicaReport report : timeline.replicaReports()) {
                 if (report.isPolled()) {
-                    polls.computeIfAbsent(report.broker(), unused -> new TreeMap<>())
+                    polls.computeIfAbsent(report.broker(), _ -> new TreeMap<>())
                             .putIfAbsent(report.asOfEvent(), report);
                 }
             }

@@ -62,7 +62,7 @@ final class StableOffsets {
 
     private void place(int row, long offset) {
         if (offset != Event.UNKNOWN_OFFSET) {
-            rowsByOffset.computeIfAbsent(offset, unused -> new IntArrayList(1)).add(row);
+            rowsByOffset.computeIfAbsent(offset, _ -> new IntArrayList(1)).add(row);
             long first = firstOffsets.get(records.operation(row));
             if (first == Event.UNKNOWN_OFFSET || offset < first) {
                 firstOffsets.put(records.operation(row), offset);

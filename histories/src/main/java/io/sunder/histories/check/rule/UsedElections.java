@@ -31,7 +31,7 @@ public final class UsedElections {
                 best = best.or(() -> loss);
                 continue;
             }
-            OffsetRanges used = repeated.computeIfAbsent(truncated, unused -> new OffsetRanges());
+            OffsetRanges used = repeated.computeIfAbsent(truncated, _ -> new OffsetRanges());
             if (used.overlaps(from, to)) {
                 best = best.or(() -> again(truncated));
             } else if (chargedLogs.add(truncated.partition())) {

@@ -67,7 +67,7 @@ public final class NodeIncarnations {
 
     void add(NodeEvent value, long event) {
         int node = value.node();
-        Map<Integer, Incarnation> all = byNode.computeIfAbsent(node, unused -> new TreeMap<>());
+        Map<Integer, Incarnation> all = byNode.computeIfAbsent(node, _ -> new TreeMap<>());
         if (value.role() == NodeEvent.Role.CONTROLLER) {
             controllers.add(node);
         }

@@ -83,7 +83,7 @@ public final class NodeTimeline {
     }
 
     private void add(int node, Outage outage) {
-        outages.computeIfAbsent(node, unused -> new ArrayList<>()).add(outage);
+        outages.computeIfAbsent(node, _ -> new ArrayList<>()).add(outage);
     }
 
     private Stream<Outage> outages(int node) {

@@ -63,7 +63,7 @@ final class ReplicaEpochs {
     }
 
     private static NavigableMap<Integer, Long> epochs(Map<Key, NavigableMap<Integer, Long>> map, Key key) {
-        return map.computeIfAbsent(key, unused -> new TreeMap<>());
+        return map.computeIfAbsent(key, _ -> new TreeMap<>());
     }
 
     private static NavigableMap<Integer, Long> find(Map<Key, NavigableMap<Integer, Long>> map, Key key) {

@@ -77,7 +77,7 @@ class InvariantCheckTest extends TracedRun {
                 verdict().reasons());
         assertEquals(
                 verdict().toJson(),
-                MultiPassCheck.check(HistorySource.of(write()), Findings.DEFAULT_EXAMPLES, directory, 1, unused -> {})
+                MultiPassCheck.check(HistorySource.of(write()), Findings.DEFAULT_EXAMPLES, directory, 1, _ -> {})
                         .toJson());
     }
 

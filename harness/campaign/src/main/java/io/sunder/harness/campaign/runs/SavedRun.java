@@ -102,7 +102,8 @@ public record SavedRun(
 
     /**
      * Returns the scenario in the form that its author gave it, with the options of the run. Returns empty if Sunder
-     * generated it or any of its faults, or if the runtime cannot inject all of them.
+     * generated it or any of its faults, or if the runtime cannot inject all of them. So it does if it has a secret,
+     * because its parts are printed with their values.
      *
      * @throws ScenarioException if its file needs the user's consent
      */
@@ -116,7 +117,8 @@ public record SavedRun(
         boolean isGenerated = requested.nemesis().isPresent()
                 || !schedule.concrete().faults().stream().map(FaultSpec::id).allMatch(ids::contains)
                 || ScenarioFile.text(run.scenario()).endsWith(ScenarioWriter.text(requested));
-        return isGenerated ? Optional.empty() : Optional.of(requested);
+        boolean hasSecret = !ScenarioSecrets.masked(requested).equals(requested);
+        return isGenerated || hasSecret ? Optional.empty() : Optional.of(requested);
     }
 
     /** Opens a run that was made here or has no privileges. */

@@ -114,15 +114,20 @@ class SavedRunTest {
     }
 
     @Test
-    void aWrittenFileIsShrunkWithItsCommentsAndItsSecretsButWithoutItsCommandLine() throws IOException {
-        String file = "name: s # mine\nproperties: {ssl.key.password: \"[hidden]\"}\nfaults: [{at: 1s, kill: 2}]\n";
-        Overrides secret = Overrides.NONE.properties("--property", Map.of("ssl.key.password", "hunter2"));
+    void aWrittenFileIsShrunkWithItsCommentsButWithoutItsCommandLine() throws IOException {
+        String file = "name: s # mine\nfaults: [{at: 1s, kill: 2}]\n";
 
-        Scenario scenario = written("# as run by: sunder run /home/me/s.yaml\n" + file, secret)
+        Scenario scenario = written("# as run by: sunder run /home/me/s.yaml\n" + file, Overrides.NONE)
                 .orElseThrow();
 
-        assertEquals(Map.of("ssl.key.password", "hunter2"), scenario.cluster().properties());
         assertEquals(file, ScenarioWriter.file(scenario));
+    }
+
+    @Test
+    void thePartsOfAFileWithASecretAreNotListed() throws IOException {
+        Overrides secret = Overrides.NONE.properties("--property", Map.of("ssl.key.password", "hunter2"));
+
+        assertEquals(Optional.empty(), written("name: s\nproperties: {ssl.key.password: \"[hidden]\"}\n", secret));
     }
 
     @Test
