@@ -43,7 +43,8 @@ import java.util.stream.Stream;
  * CampaignReport report = new Campaign(List.of("quickstart"), Path.of("nightly"))
  *         .seeds(Seeds.parse("1..10"))
  *         .jobs(2)
- *         .run(new ParallelRunner(new OngoingRuns(RunReporter::new)), (planned, result) -> System.out.println(result.reason()));
+ *         .run(new ParallelRunner(new OngoingRuns(RunReporter::new)),
+ *                 (planned, result) -> System.out.println(result.reason()));
  * }</pre>
  */
 public final class Campaign {
