@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the broker that acknowledged or served a record. This only describes findings, so the protocol trace is not read
- * until one needs it. Thread-safe.
+ * Finds the broker that acknowledged or served a record. This only describes findings, so the protocol trace is not
+ * read until one needs it. Thread-safe.
  */
 public final class ServingBrokers {
     private record Client(String name, String partition, boolean producer) {}
