@@ -1,5 +1,6 @@
 package io.sunder.testkit.oracle;
 
+import java.util.Set;
 import static io.sunder.testkit.oracle.LogEntry.NEVER;
 
 import io.sunder.testkit.oracle.ClientOperations.InjectedFault;
@@ -119,7 +120,7 @@ final class ElectionTruth {
     }
 
     /** Records each time that the entry left the log of the partition's leader, other than by a permitted cleanup. */
-    void markLosses(LogEntry entry) {
+    void markLosses(LogEntry entry, Set<Integer> epochsWithWrites) {
         boolean present = true;
         boolean undecided = true;
         for (Reign reign : reigns) {
@@ -135,18 +136,14 @@ final class ElectionTruth {
             if (undecided && !held) {
                 entry.elections.add(reign.asCulprit());
             }
-            undecided = held || (undecided && mayNotHaveServed(reign));
+            undecided = held || (undecided && mayNotHaveServed(reign, epochsWithWrites));
             present = held;
         }
     }
 
-    /** A leader that is elected while it is down or paused may never serve, and then its successor decides. */
-    private boolean mayNotHaveServed(Reign reign) {
-        return downBy(reign.leader(), reign.nanos()).isPresent()
-                || faults.stream()
-                        .filter(fault -> fault.beginNanos() <= reign.nanos() && reign.untilNanos <= fault.endNanos())
-                        .flatMap(fault -> fault.effect("pause").valueStream())
-                        .anyMatch(paused -> paused.asInt() == reign.leader());
+    /** A leader that has written nothing may never have learned of its election, and then its successor decides. */
+    private boolean mayNotHaveServed(Reign reign, Set<Integer> epochsWithWrites) {
+        return downBy(reign.leader(), reign.nanos()).isPresent() || !epochsWithWrites.contains(reign.first.epoch());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.sunder.testkit.oracle;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import static io.sunder.testkit.oracle.LogEntry.NEVER;
 
 import io.sunder.testkit.oracle.ClientOperations.Ack;
@@ -57,7 +59,9 @@ final class PartitionTruth {
                         .filter(crash -> drop.nanos() <= crash.endNanos())
                         .isEmpty())
                 .forEach(cleanup::markCleaned);
-        tree.entries().forEach(elections::markLosses);
+        Set<Integer> epochs =
+                tree.entries().stream().map(entry -> entry.content.epoch()).collect(Collectors.toSet());
+        tree.entries().forEach(entry -> elections.markLosses(entry, epochs));
         tree.entries().forEach(cleanup::markExpired);
         tree.entries().forEach(entry -> elections.markBranch(entry, tree));
         clients.successions.stream()

@@ -212,27 +212,23 @@ public final class AnomalyLocations {
     /** Identifies the record of a finding by its send, or else by the first event that shows it. */
     private Sighting sighting(FindingPlace place, HistoryIndex history, Records records, ServingBrokers brokers) {
         EventTimes times = history.times();
-        int first = (kind.isLoss() && place.value.isPresent()) ? records.rowOf(place.value.getAsLong()) : Records.NONE;
-        // A retry may have written the value again, at another offset.
-        int row = first == Records.NONE
-                ? first
-                : records.occurrences(first)
-                        .intStream()
-                        .filter(copy -> records.offset(copy) == place.offset)
-                        .findFirst()
-                        .orElse(first);
-        if (row != Records.NONE && records.sent(row) && records.firstSeen(row) != Records.NONE) {
-            String producer = history.clients().producer(records.process(row));
-            return new Sighting(
-                    place.offset,
-                    times.time(records.invoked(row)),
-                    times.time(records.firstSeen(row)),
-                    true,
-                    () -> brokers.acknowledged(producer, partition, place.offset, records.completed(row))
-                            .filter(broker -> records.isAcknowledgedOccurrence(row)));
-        }
         // A consumer that went back has lost the last record that it had read.
         long offset = kind == AnomalyKind.NONMONOTONIC_POLL ? place.lastOffset : place.offset;
+        int row = kind == AnomalyKind.NONMONOTONIC_POLL ? readRow(offset, place, records) : lostRow(place, records);
+        if (row != Records.NONE && records.sent(row) && records.firstSeen(row) != Records.NONE) {
+            String producer = history.clients().producer(records.process(row));
+            // With acks=0, a send can complete before its record is written.
+            long seen = records.wasRead(row) && !records.ackedWithOffset(row)
+                    ? records.firstRead(row)
+                    : records.firstSeen(row);
+            return new Sighting(
+                    offset,
+                    times.time(records.invoked(row)),
+                    times.time(seen),
+                    true,
+                    () -> brokers.acknowledged(producer, partition, offset, records.completed(row))
+                            .filter(_ -> records.isAcknowledgedOccurrence(row)));
+        }
         long nanos = times.time(writtenEvent(place, records));
         return new Sighting(
                 offset,
@@ -240,6 +236,26 @@ public final class AnomalyLocations {
                 nanos,
                 false,
                 () -> place.client.flatMap(consumer -> brokers.served(consumer, partition, offset, place.firstEvent)));
+    }
+
+    /** A retry may have written the value again, at another offset. */
+    private int lostRow(FindingPlace place, Records records) {
+        int first = (kind.isLoss() && place.value.isPresent()) ? records.rowOf(place.value.getAsLong()) : Records.NONE;
+        return first == Records.NONE
+                ? first
+                : records.occurrences(first)
+                        .intStream()
+                        .filter(copy -> records.offset(copy) == place.offset)
+                        .findFirst()
+                        .orElse(first);
+    }
+
+    /** Returns the record that the first event of a finding has read at an offset, if only one is possible. */
+    private static int readRow(long offset, FindingPlace place, Records records) {
+        int[] rows = records.readAt(offset)
+                .filter(row -> records.firstRead(row) <= place.firstEvent && place.firstEvent <= records.lastRead(row))
+                .toArray();
+        return rows.length == 1 ? rows[0] : Records.NONE;
     }
 
     /** The last copy of a lost record may be truncated after the loss is detected. A regression has no later cause. */

@@ -194,10 +194,9 @@ public final class LogLineage {
      * that does not know of its successor still serves.
      */
     private List<Integer> writers(Sighting record) {
-        List<Term> begun = new ArrayList<>();
-        terms.stream()
-                .filter(term -> term.startNanos() <= record.toNanos && term.endOffset > record.offset)
-                .forEach(term -> begun.add(0, term));
+        List<Term> begun = terms.reversed().stream()
+                .filter(term -> term.startNanos() <= record.toNanos)
+                .toList();
         List<Term> serving = narrowed(begun, term -> term.endNanos >= record.fromNanos);
         if (writersOf(serving, record.offset).size() > 1) {
             Optional<Integer> broker = record.broker.get();
@@ -205,6 +204,8 @@ public final class LogLineage {
                     .filter(term -> term.start != null && broker.equals(Optional.of(term.start.broker())))
                     .findFirst();
             serving = responding.map(List::of).orElse(serving);
+            // This is weaker evidence: a leader whose disk has lost records resigns with less than it had written.
+            serving = narrowed(serving, term -> term.endOffset > record.offset);
             serving = narrowed(
                     serving,
                     term -> term.grewPast(
