@@ -29,6 +29,7 @@ class ReplacedLeaderTest {
     private Path directory;
 
     private final List<String> events = new ArrayList<>();
+    private long resignedNanos = 15_000_000_000L;
 
     @Test
     void onlyTheAcknowledgementsAfterTheElectionCount() throws IOException {
@@ -66,6 +67,17 @@ class ReplacedLeaderTest {
     }
 
     @Test
+    void theElectionIsAlsoNamedIfTheResponseArrivedAfterItsLeaderHadResigned() throws IOException {
+        resignedNanos = 13_500_000_000L;
+        Verdict verdict = HistoryCheck.check(history(true));
+
+        Extent back =
+                verdict.breaches(AnomalyKind.NONMONOTONIC_POLL).get(0).extents().get(0);
+        assertThat(back.decisive()).contains(election(verdict));
+        assertThat(election(verdict).election()).isTrue();
+    }
+
+    @Test
     void theStoryHasTheElectionAndBothReadsOfTheConsumer() throws IOException {
         var choice = new FindingChoice.Named(AnomalyKind.NONMONOTONIC_POLL, 1);
         var query = new Explainer.Query.OfAnomaly(Optional.of(choice), Optional.empty());
@@ -93,7 +105,7 @@ class ReplacedLeaderTest {
             send(12, 13, 3, 103);
         }
         poll(14, "[0,100],[1,101],[2,102]");
-        observe(15, "replica", "'replica':1,'at':15000000000,'role':'follower','epoch':1,'leo':4,'hw':4");
+        observe(15, "replica", "'replica':1,'at':" + resignedNanos + ",'role':'follower','epoch':1,'leo':4,'hw':4");
         observe(15, "replica", "'replica':1,'at':15000000000,'truncated-to':1,'leo':4");
         state(16, "2,'epoch':1,'isr':[1,2,3]", "[1,2,3]");
         for (int offset = 1; offset <= 3; offset++) {

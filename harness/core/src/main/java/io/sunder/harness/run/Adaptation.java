@@ -1,7 +1,9 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Capabilities;
 import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.run.plan.Mismatch;
@@ -58,8 +60,10 @@ public final class Adaptation {
                 && new RunParts().validate(scenario, cluster).isEmpty()) {
             return scenario;
         }
-        edited = edited.withSchedule(
-                scenario.schedule().withFaults(faults), scenario.limits().time());
+        edited = withoutNamesOfRemovedNodes(edited, scenario.schedule().nodes())
+                .withSchedule(
+                        scenario.schedule().withFaults(faults),
+                        scenario.limits().time());
         Scenario adapted = remedy(edited, new RunParts().validate(edited.compile(), cluster), notes)
                 .compile();
         return adapted.equals(scenario) ? scenario : adapted;
@@ -68,6 +72,23 @@ public final class Adaptation {
     /** The faults may still name nodes that have been removed. */
     private static Scenario withoutFaults(ScenarioDocument document) {
         return document.without("faults").without("nodes").compile();
+    }
+
+    /** The faults that use such a name are omitted too. A name can refer only to those before it. */
+    private static ScenarioDocument withoutNamesOfRemovedNodes(ScenarioDocument document, List<NamedSelector> names) {
+        ScenarioDocument kept = document.without("faults").without("nodes");
+        ScenarioDocument edited = document;
+        for (NamedSelector name : names) {
+            String path = "nodes." + name.name();
+            ScenarioDocument candidate = kept.with(path, name.role().yaml());
+            try {
+                candidate.compile();
+                kept = candidate;
+            } catch (ScenarioException _) {
+                edited = edited.without(path);
+            }
+        }
+        return edited;
     }
 
     private static boolean canReadFromFollowers(Scenario scenario) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.broker.Capability;
+import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.run.phase.TopicSetup;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
@@ -135,6 +136,16 @@ public class ValidationTest {
                         "f1 is applied to client links: it needs links between brokers",
                         "f2 is omitted: it needs the node 3",
                         "f3 is omitted: it waits for f2");
+    }
+
+    @Test
+    void adaptingDropsTheNamesOfRemovedNodes() {
+        String faults = "faults: [{at: 1s, pause: l}, {at: 1s, kill: three}]";
+        Scenario adapted =
+                Adaptation.of(scenario("tansu", "nodes: {three: 3, l: leader(orders-0)}, " + faults), _ -> {});
+
+        assertThat(adapted.schedule().nodes()).extracting(NamedSelector::name).containsExactly("l");
+        assertThat(adapted.faults()).hasSize(1);
     }
 
     @Test

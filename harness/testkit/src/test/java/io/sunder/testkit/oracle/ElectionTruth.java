@@ -1,6 +1,5 @@
 package io.sunder.testkit.oracle;
 
-import java.util.Set;
 import static io.sunder.testkit.oracle.LogEntry.NEVER;
 
 import io.sunder.testkit.oracle.ClientOperations.InjectedFault;
@@ -13,6 +12,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides when an entry was committed, which leaders lost it, and whether they were permitted to. The sources are

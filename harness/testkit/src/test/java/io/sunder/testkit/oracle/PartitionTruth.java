@@ -1,7 +1,5 @@
 package io.sunder.testkit.oracle;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import static io.sunder.testkit.oracle.LogEntry.NEVER;
 
 import io.sunder.testkit.oracle.ClientOperations.Ack;
@@ -19,8 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Rules on the records of one partition, and on the steps of its consumers. */

@@ -63,6 +63,16 @@ class LogLineageTest {
     }
 
     @Test
+    void aLeaderThatResignsWithAWipedDiskHasStillWritten() {
+        role(1, Role.LEADER, 0, 0);
+        role(1, Role.FOLLOWER, 1, 9);
+        role(2, Role.LEADER, 1, 0);
+        role(2, Role.FOLLOWER, 2, 0);
+        role(3, Role.LEADER, 2, 0);
+        assertThat(lostIn(13)).containsExactly(2L);
+    }
+
+    @Test
     void aFollowerThatHasCopiedTheRecordKeepsIt() {
         role(1, Role.LEADER, 0, 0);
         role(2, Role.FOLLOWER, 0, 0);
