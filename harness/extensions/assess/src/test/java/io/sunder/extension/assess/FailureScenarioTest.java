@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailureScenarioTest {
 
@@ -142,6 +143,27 @@ class FailureScenarioTest {
                         .filter(weakness -> weakness.isIn(Trials.configuration(cluster)))
                         .map(weakness -> weakness.failure))
                 .containsExactlyElementsOf(Stream.ofNullable(failure).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{name: group, commit-metadata: 10}",
+                "{name: group, group-protocols: [classic, consumer]}",
+                "{name: group, consumer: {enable.auto.commit: true, group.protocol: consumer}}",
+                "{name: log, producers: 2, producer-acks: [1, all]}",
+                "{name: txn}"
+            })
+    void eachFailureAcceptsTheUsersWorkload(String workload) {
+        Configuration users = Trials.configuration("workload: " + workload, Property.values());
+
+        assertThat(Failure.bundled().stream()
+                        .flatMap(failure -> Trial.all(failure, users).stream())
+                        .map(trial -> new FailureScenario(trial, true))
+                        .filter(scenario -> scenario.whyNotApplicable().isEmpty())
+                        .map(scenario -> ScenarioFile.parse("s", scenario.text("s", 1))))
+                .anyMatch(scenario -> scenario.workload().kind().name().equals("group"))
+                .anyMatch(scenario -> scenario.workload().kind().name().equals("txn"));
     }
 
     @Test
