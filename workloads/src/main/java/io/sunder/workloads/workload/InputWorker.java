@@ -1,16 +1,14 @@
 package io.sunder.workloads.workload;
 
-import io.sunder.histories.history.event.RunEvent;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.workloads.client.AbortingProducer;
+import io.sunder.workloads.client.EncodedInput;
 import io.sunder.workloads.client.InputStamp;
 import io.sunder.workloads.client.ProducerSession;
 import io.sunder.workloads.client.WorkloadRecords;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 
 /** Writes the input of an application in the order of its numbers, until it ends. No record is sent twice. */
 public final class InputWorker extends SendingWorker {
@@ -21,22 +19,12 @@ public final class InputWorker extends SendingWorker {
     private final Feed input;
     private final InputStamp stamps;
     private final HistoryRecorder history;
-    private Optional<Encoded> next = Optional.empty();
-
-    /**
-     * A record to write.
-     *
-     * @param message has a partition, and neither a timestamp nor a stamp
-     * @param aborted whether it is written in a transaction that is aborted
-     * @param announcement an event to record before the send
-     */
-    public record Encoded(
-            long number, ProducerRecord<byte[], byte[]> message, boolean aborted, Optional<RunEvent> announcement) {}
+    private Optional<EncodedInput> next = Optional.empty();
 
     /** The records to write. */
     public interface Feed {
         /** Returns the next record, or empty if the input has ended. */
-        Optional<Encoded> next() throws InterruptedException;
+        Optional<EncodedInput> next() throws InterruptedException;
     }
 
     InputWorker(Workload.Context run, Feed input, InputStamp stamps, HistoryRecorder history) {
@@ -74,9 +62,9 @@ public final class InputWorker extends SendingWorker {
         }
         OptionalInt process = session.takeIdle(STOP_CHECK_INTERVAL);
         if (process.isPresent() && awaitPermits(1, session::broken)) {
-            Encoded record = next.get();
+            EncodedInput record = next.get();
             var message = InputStamp.stamped(record.message(), record.number(), clock.epochMillis());
-            int partition = records.partitions().indexOf(new TopicPartition(message.topic(), message.partition()));
+            int partition = records.partitions().indexOf(record.partition());
             next = Optional.empty();
             stamps.onSend(record.number(), records.name(partition));
             record.announcement().ifPresent(history::record);

@@ -16,8 +16,8 @@ import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.workloads.application.StoredRecord;
+import io.sunder.workloads.client.EncodedInput;
 import io.sunder.workloads.client.InputStamp;
-import io.sunder.workloads.workload.InputWorker.Encoded;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,7 +95,7 @@ final class FaultFreeRun {
      * registry.
      */
     private static void write(List<StoredRecord> input, RunningApplication running) throws InterruptedException {
-        List<Encoded> encoded = new InputFeed(running)
+        List<EncodedInput> encoded = new InputFeed(running)
                 .encode(input.stream()
                         .map(record -> running.input()
                                 .get(record.number().orElseThrow())

@@ -8,8 +8,8 @@ import io.sunder.extension.application.workload.InputRecords.Numbered;
 import io.sunder.extension.application.workload.RecordCodec;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.event.RunEvent;
+import io.sunder.workloads.client.EncodedInput;
 import io.sunder.workloads.workload.InputWorker;
-import io.sunder.workloads.workload.InputWorker.Encoded;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,7 +28,7 @@ final class InputFeed implements InputWorker.Feed {
 
     private final RunningApplication running;
     private final InputRecords input;
-    private final Deque<Encoded> ready = new ArrayDeque<>();
+    private final Deque<EncodedInput> ready = new ArrayDeque<>();
     private long nextNumber = 1;
 
     /** If the application's input is sent, the records are those of the probe topic. */
@@ -57,13 +57,13 @@ final class InputFeed implements InputWorker.Feed {
     }
 
     @Override
-    public Optional<Encoded> next() throws InterruptedException {
+    public Optional<EncodedInput> next() throws InterruptedException {
         fill();
         return Optional.ofNullable(ready.poll());
     }
 
     /** Returns the records in their order. Keys keep their partitions even if a fault adds some. */
-    List<Encoded> encode(List<Numbered> records) throws InterruptedException {
+    List<EncodedInput> encode(List<Numbered> records) throws InterruptedException {
         Map<String, Integer> partitions = running.run().scenario().topics().stream()
                 .collect(Collectors.toMap(TopicSpec::name, TopicSpec::partitions));
         Map<Long, String> printed = new HashMap<>();
@@ -83,7 +83,7 @@ final class InputFeed implements InputWorker.Feed {
                 }
             }
             return records.stream()
-                    .map(record -> new Encoded(
+                    .map(record -> new EncodedInput(
                             record.number(),
                             RecordCodec.encode(
                                     record,
