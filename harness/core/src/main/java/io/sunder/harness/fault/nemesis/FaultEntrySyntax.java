@@ -59,9 +59,10 @@ record FaultEntrySyntax(MappingSyntax common) implements Syntax {
         if (isShortCommand(entry)) {
             return with(Stream.concat(Stream.of(key(COMMAND, ScalarSyntax.TEXT, "")), CommandFault.KEYS.stream()));
         }
-        if (!kinds(entry).isEmpty()) {
+        List<FaultKind> kinds = kinds(entry);
+        if (!kinds.isEmpty()) {
             // The entry has its kind, so an unknown key is no synonym of it.
-            return with(kinds(entry).stream().map(kind -> kind.key().withSynonyms()));
+            return with(kinds.stream().map(kind -> kind.key().withSynonyms()));
         }
         // The keys that may belong to the unknown kind cannot be checked.
         Optional<String> unknownKind = unknownKind(entry);

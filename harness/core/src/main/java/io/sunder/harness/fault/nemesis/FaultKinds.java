@@ -16,7 +16,9 @@ import io.sunder.harness.fault.node.RollingFault;
 import io.sunder.harness.fault.node.StopFault;
 import io.sunder.histories.history.Suggestion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,9 @@ public final class FaultKinds {
     public static final List<FaultKind> ALL =
             Extensions.extend("fault", OWN, FaultProvider.class, FaultKinds::providedBy, FaultKind::name);
 
+    private static final Map<String, FaultKind> BY_NAME =
+            ALL.stream().collect(Collectors.toUnmodifiableMap(FaultKind::name, kind -> kind));
+
     private FaultKinds() {}
 
     /** A kind is a key of its entry in a schedule, so it must not hide another key. */
@@ -54,7 +59,7 @@ public final class FaultKinds {
 
     /** Returns the kind with this name. */
     public static Optional<FaultKind> find(String name) {
-        return ALL.stream().filter(kind -> kind.name().equals(name)).findFirst();
+        return Optional.ofNullable(BY_NAME.get(name));
     }
 
     /** Returns the kinds that a user probably meant by an unknown name. */

@@ -51,7 +51,12 @@ public record MappingSyntax(List<KeySyntax> keys, Optional<String> shorthand, Li
     }
 
     Optional<KeySyntax> find(String name) {
-        return keys.stream().filter(key -> key.name().equals(name)).findFirst();
+        for (KeySyntax key : keys) {
+            if (key.name().equals(name)) {
+                return Optional.of(key);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns whether a key is one of this mapping, or was probably meant to be. */

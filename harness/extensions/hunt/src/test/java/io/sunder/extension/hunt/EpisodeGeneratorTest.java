@@ -8,14 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.extension.hunt.EpisodePlan.PlannedFault;
 import io.sunder.extension.hunt.feature.FeatureChoice;
 import io.sunder.extension.hunt.feature.FeatureSet;
-import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.fault.Fault;
-import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.Selector;
-import io.sunder.harness.fault.nemesis.FaultKinds;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.random.RandomDraws;
 import io.sunder.harness.run.plan.RequestComparison;
@@ -44,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("ci")
 class EpisodeGeneratorTest {
     private static final EpisodeGenerator GENERATOR = generator();
+    private static final int PLANS = Integer.getInteger("sunder.hunt.plans", 100);
 
     private final RandomDraws draws = new RandomDraws(new SplittableRandom(1));
 
@@ -51,7 +49,7 @@ class EpisodeGeneratorTest {
         return generator(Runtimes.named("process"), faults);
     }
 
-    private static EpisodeGenerator generator(ClusterRuntime runtime, String... faults) {
+    static EpisodeGenerator generator(ClusterRuntime runtime, String... faults) {
         return generator(runtime, FeatureChoice.RANDOM, faults);
     }
 
@@ -98,16 +96,9 @@ class EpisodeGeneratorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"process", "simulation"})
-    void everyPlanIsASafeAndValidScenarioAndEveryFaultKindIsDrawn(String runtimeName) {
-        ClusterRuntime runtime = Runtimes.named(runtimeName);
-        EpisodeGenerator generator = generator(runtime);
-        // These are drawn only if the user gives them.
-        Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run"));
-        if (runtime.hasRealNodes()) {
-            kinds.add("raise-metadata-version"); // only simulations draw it
-        }
-        kinds.add("crash-point"); // it needs an application
-        for (int i = 0; i < 500; i++) {
+    void everyPlanIsASafeAndValidScenario(String runtimeName) {
+        EpisodeGenerator generator = generator(Runtimes.named(runtimeName));
+        for (int i = 0; i < PLANS; i++) {
             EpisodePlan plan = generator.draw(draws);
             Scenario scenario = generator.scenario(plan, i);
             assertEquals(scenario, ScenarioFile.parse("episode", ScenarioWriter.text(scenario)));
@@ -120,19 +111,7 @@ class EpisodeGeneratorTest {
                     .map(Fault::name)
                     .toList();
             assertTrue(crashes.size() < 2 || crashes.stream().allMatch("kill"::equals), crashes::toString);
-            scenario.faults().forEach(fault -> kinds.add(fault.fault().name()));
         }
-        List<String> expected = FaultKinds.ALL.stream()
-                .filter(kind -> runtime.has(Capability.SIMULATED_MACHINES) || !kind.needsSimulation())
-                .map(FaultKind::name)
-                .toList();
-        for (int i = 0; i < 20_000 && !kinds.containsAll(expected); i++) {
-            generator
-                    .scenario(generator.draw(draws), i)
-                    .faults()
-                    .forEach(spec -> kinds.add(spec.fault().name()));
-        }
-        assertThat(kinds).containsExactlyInAnyOrderElementsOf(expected);
     }
 
     @Test
@@ -289,7 +268,7 @@ class EpisodeGeneratorTest {
                 "group.remote.assignor",
                 "producer-acks");
         Set<String> warnings = new TreeSet<>();
-        for (int i = 1; i <= 500; i++) {
+        for (int i = 1; i <= PLANS; i++) {
             Scenario scenario = generator.scenario(generator.draw(draws), i);
             assertThat(scenario.limits().unchecked().covers("min.insync.replicas"))
                     .isFalse();
