@@ -44,7 +44,7 @@ class ExampleApplicationsIT {
         return IntStream.rangeClosed(1, Integer.parseInt(System.getenv().getOrDefault("SUNDER_REPETITIONS", "1")));
     }
 
-    @Tag("ci")
+    @Tag("applications")
     @ParameterizedTest
     @MethodSource("seeds")
     void streamsWithExactlyOnceIsValid(int seed) throws IOException, InterruptedException {

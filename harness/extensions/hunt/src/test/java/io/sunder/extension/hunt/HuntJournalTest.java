@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A hunt's journal decides which episodes it draws, and is all that it needs to resume. */
-@Tag("ci")
+@Tag("search")
 class HuntJournalTest {
     private static final String FEATURE = "small-isr";
     private static final Outcome LOSS = FakeHunt.found(Results.violation(AnomalyKind.LOST_WRITE, "orders-0"));

@@ -46,7 +46,6 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A simulated hunt finds a planted defect and shrinks it. Results end the hunt, so the machine's speed is irrelevant.
  */
-@Tag("ci")
 class SimulatedHuntIT {
     private static final long SEED = 1;
     private static final int MAX_EPISODES = 10;
@@ -69,6 +68,7 @@ class SimulatedHuntIT {
     private Path folder;
 
     @Test
+    @Tag("ci")
     void theShrunkScenarioIsSmallerAndStillShowsTheFinding() throws IOException, InterruptedException {
         assumeTrue(SimulatorJdk.find().isPresent(), SimulatorJdk::advice);
 
@@ -92,6 +92,7 @@ class SimulatedHuntIT {
     }
 
     @Test
+    @Tag("search")
     void aFailingCampaignLeavesAShrunkScenario() throws IOException, InterruptedException {
         assumeTrue(SimulatorJdk.find().isPresent(), SimulatorJdk::advice);
         Path file = Files.writeString(folder.resolve("lossy.yaml"), LOSSY);
