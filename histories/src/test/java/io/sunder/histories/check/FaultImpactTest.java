@@ -88,6 +88,67 @@ class FaultImpactTest {
         assertThat(json.at("/without-faults/send-p99-ms").asDouble()).isCloseTo(10, withinPercentage(11));
     }
 
+    @ParameterizedTest
+    @CsvSource({"9.9, 10, 5100", "3.9, 11100, 10"})
+    void aSendCountsWhereItHasSpentMostOfItsWait(double sent, int withoutFaultsMs, int duringMs) throws Exception {
+        sends(0, 3, 10);
+        text.append("@%ss\n2: send b 900\n".formatted(sent));
+        sends(4, 5, 10);
+        begin(10, "cut f1");
+        sends(10, 12, 10);
+        text.append("@15s\n2: ok 0\n");
+        end(16, "cut f1");
+
+        assertThat(p99s())
+                .satisfiesExactly(
+                        ms -> assertThat(ms).isCloseTo(withoutFaultsMs, withinPercentage(15)),
+                        ms -> assertThat(ms).isCloseTo(duringMs, withinPercentage(15)));
+    }
+
+    private List<Double> p99s() throws Exception {
+        return check("").impacts().stream()
+                .map(row -> row.latency().orElseThrow().p99Ms())
+                .toList();
+    }
+
+    @Test
+    void aFaultDoesNotPayForTheNextOneNorLoseASendToOneWithoutEffect() throws Exception {
+        sends(0, 5, 10);
+        begin(5, "delay f1");
+        sends(5, 9, 200);
+        text.append("@9.9s\n2: send b 900\n");
+        end(10, "delay f1");
+        begin(11, "cut f2");
+        text.append("@15s\n2: ok 0\n2: send b 901\n");
+        end(16, "cut f2");
+        text.append("@17s\nnemesis: pause f3 begin 1 ?\n@25s\n2: ok 1\n");
+        end(26, "pause f3");
+        sends(26, 30, 10);
+
+        assertThat(p99s())
+                .map(ms -> Math.round(ms / 100))
+                .satisfiesExactly(
+                        tenths -> assertThat(tenths).isZero(),
+                        tenths -> assertThat(tenths).isEqualTo(2),
+                        tenths -> assertThat(tenths).isBetween(99L, 101L));
+    }
+
+    @Test
+    void aHeldSendFailsForItsFaultAndStillCountsForTheLimit() throws Exception {
+        sends(0, 10, 10);
+        text.append("@9.9s\n2: send a 900\n");
+        begin(10, "cut f1");
+        text.append("@15s\n2: info\n8: read a " + offset++ + "=900\n");
+        end(16, "cut f1");
+
+        Verdict verdict = check("max-send-ms={'p99':500}");
+
+        assertThat(verdict.impacts())
+                .map(row -> List.of(row.failedSends(), row.writtenAnyway()))
+                .containsExactly(List.of(0L, 0L), List.of(1L, 1L));
+        assertThat(verdict.violations()).map(Findings::kind).containsExactly(AnomalyKind.SLOW_SENDS);
+    }
+
     @Test
     void theLatencyCountsFromWhenASendWasDue() throws Exception {
         sends(0, 10, 10);

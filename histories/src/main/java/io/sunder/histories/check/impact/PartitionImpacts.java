@@ -6,9 +6,11 @@ import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.ReadDelay.Wait;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.SendSlots;
+import io.sunder.histories.check.index.SendSlots.Slot;
 import io.sunder.histories.check.index.SendWindows;
 import io.sunder.histories.check.position.ObservedGroup;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.verdict.FaultImpact.Downtime;
 import it.unimi.dsi.fastutil.longs.LongList;
@@ -96,13 +98,17 @@ public final class PartitionImpacts {
     private void addWrittenSends() {
         Records records = partition.records();
         SendSlots slots = history.sendSlots();
+        EventTimes times = history.times();
         for (int row = 0; row < records.size(); row++) {
             boolean aborted = records.failed(row) && records.inTransaction(row);
             if (!records.acked(row) && records.sent(row) && records.wasRead(row) && !records.isCopy(row) && !aborted) {
-                long slotNanos =
-                        slots.all().get(slots.atEvent(records.invoked(row))).fromNanos();
-                add(new PartitionImpact(
-                        history.faultPeriods().at(slotNanos), Optional.empty(), Optional.empty(), Optional.empty(), 1));
+                Slot slot = slots.all().get(slots.atEvent(records.invoked(row)));
+                long endNanos =
+                        records.completed(row) == Records.NONE ? times.lastTime() : times.time(records.completed(row));
+                long heldFromNanos = slots.heldFrom(slot, times.time(records.invoked(row)), endNanos);
+                int period = SendTotals.Part.ofSend(history.faultPeriods(), slot, heldFromNanos)
+                        .period();
+                add(new PartitionImpact(period, Optional.empty(), Optional.empty(), Optional.empty(), 1));
             }
         }
     }

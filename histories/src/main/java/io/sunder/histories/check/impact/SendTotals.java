@@ -3,6 +3,7 @@ package io.sunder.histories.check.impact;
 import io.sunder.histories.check.index.FaultPeriods;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.SendSlots;
+import io.sunder.histories.check.index.SendSlots.SendResults;
 import io.sunder.histories.check.index.SendSlots.Slot;
 import io.sunder.histories.check.index.SendWindows;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
@@ -28,14 +29,29 @@ final class SendTotals {
     private boolean suspended;
 
     /** A part of a run: the active time of a fault's period or its recovery, or the time without faults. */
-    record Part(int period, boolean recovery) {}
+    record Part(int period, boolean recovery) {
+        static Part at(FaultPeriods periods, long nanos) {
+            int period = periods.at(nanos);
+            return new Part(
+                    period,
+                    period != FaultPeriods.WITHOUT_FAULTS
+                            && nanos >= periods.all().get(period).activeUntilNanos());
+        }
+
+        /** Returns the part for the result of a slot's send. A fault that had no effect has not held it. */
+        static Part ofSend(FaultPeriods periods, Slot slot, long heldFromNanos) {
+            Part held = at(periods, heldFromNanos);
+            return held.period == FaultPeriods.WITHOUT_FAULTS ? at(periods, slot.fromNanos()) : held;
+        }
+    }
 
     /** A time from {@code fromNanos} until just before {@code toNanos}, both since the start of the history. */
     record Interval(long fromNanos, long toNanos) {}
 
     /**
      * Returns the totals of each part. The rates and latencies omit the start of the clients, the end of the run, and
-     * each slot in which the harness was suspended. Failures count everywhere.
+     * each slot in which the harness was suspended. Failures count everywhere. A send that a later fault has held counts
+     * for that fault.
      */
     static Map<Part, SendTotals> byPart(HistoryIndex history) {
         Map<Part, SendTotals> totals = new LinkedHashMap<>();
@@ -48,27 +64,35 @@ final class SendTotals {
             long fromNanos = slot.fromNanos();
             long toNanos = Math.min(
                     sends.endNanos(), i + 1 < slots.size() ? slots.get(i + 1).fromNanos() : Long.MAX_VALUE);
-            int period = periods.at(fromNanos);
-            boolean recovery = period != FaultPeriods.WITHOUT_FAULTS
-                    && fromNanos >= periods.all().get(period).activeUntilNanos();
-            SendTotals part = totals.computeIfAbsent(new Part(period, recovery), _ -> new SendTotals());
-            part.failed += slot.failed();
-            boolean starting = fromNanos < sends.startNanos() && period == FaultPeriods.WITHOUT_FAULTS;
+            Part own = Part.at(periods, fromNanos);
+            SendTotals part = totals.computeIfAbsent(own, _ -> new SendTotals());
+            boolean starting = fromNanos < sends.startNanos() && own.period == FaultPeriods.WITHOUT_FAULTS;
             boolean measured = !starting && fromNanos < toNanos;
-            if (measured && SendWindows.pausedNanos(fromNanos, toNanos, pauses) > 0) {
+            boolean suspended = measured && SendWindows.pausedNanos(fromNanos, toNanos, pauses) > 0;
+            slot.results()
+                    .forEach((heldFromNanos, results) -> totals.computeIfAbsent(
+                                    Part.ofSend(periods, slot, heldFromNanos), _ -> new SendTotals())
+                            .add(results, measured && !suspended));
+            if (suspended) {
                 part.suspended = true;
             } else if (measured) {
                 part.slots++;
                 part.measured.add(new Interval(fromNanos, toNanos));
                 part.due += slot.due();
-                part.unacknowledged += slot.unacknowledged();
                 part.nanos += toNanos - fromNanos;
                 part.offered += slot.offered();
                 part.acknowledged += slot.acknowledged();
-                part.latencies.add(slot.latencies());
             }
         }
         return totals;
+    }
+
+    private void add(SendResults results, boolean isMeasured) {
+        failed += results.failed();
+        if (isMeasured) {
+            unacknowledged += results.unacknowledged();
+            latencies.add(results.latencies());
+        }
     }
 
     long millis() {

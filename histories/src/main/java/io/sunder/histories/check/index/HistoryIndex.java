@@ -272,7 +272,7 @@ public final class HistoryIndex implements HistoryVisitor {
         tally.neverCompleted(operation.kind(), operation.f());
         if (operation.kind().sends()) {
             sends.neverCompleted(operation);
-            sendSlots.failed(operation);
+            sendSlots.failed(operation, times.lastTime());
             flushes.ended(operation);
         }
         if (operation.kind() == OperationKind.POLL) {

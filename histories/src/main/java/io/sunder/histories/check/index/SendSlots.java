@@ -8,6 +8,10 @@ import io.sunder.histories.history.read.OpenOperation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.HdrHistogram.IntCountsHistogram;
@@ -16,12 +20,14 @@ import org.HdrHistogram.IntCountsHistogram;
  * Counts the sends of all partitions in consecutive slots of time, in memory that grows only with the number of faults.
  * A slot starts with the first acknowledgement, whenever a fault begins or ends, and when the cluster has recovered.
  * How long a recovery takes is known only afterwards, so further slots start at doubling intervals after each heal.
+ * A send that spends most of its wait after the start of a later fault was <i>held</i> by that fault.
  */
 public final class SendSlots {
     private static final long FIRST_INTERVAL_NANOS = 250_000_000;
     private static final int SIGNIFICANT_DIGITS = 2;
 
     private final List<Slot> slots = new ArrayList<>(List.of(new Slot(0, 0)));
+    private final NavigableSet<Long> faultStarts = new TreeSet<>();
     private Slot current = slots.get(0);
     private long healNanos;
     private long nextSlotNanos = Long.MAX_VALUE;
@@ -30,22 +36,44 @@ public final class SendSlots {
     private long lastSendNanos;
     private long lastAckNanos;
 
+    /** What became of some sends. */
+    public static final class SendResults {
+        private final IntCountsHistogram latencies = newHistogram();
+        private long failed;
+        private long unacknowledged;
+
+        /** Returns the microseconds until the acknowledgement of each send that was due in the slot. */
+        public IntCountsHistogram latencies() {
+            return latencies;
+        }
+
+        /** Returns the number of sends that were invoked in the slot, and failed or have an unknown outcome. */
+        public long failed() {
+            return failed;
+        }
+
+        /** Like {@link #failed}, for the sends that were due in the slot. */
+        public long unacknowledged() {
+            return unacknowledged;
+        }
+    }
+
     /** The sends of one slot. */
     public static final class Slot {
         private final long fromNanos;
         private final long fromEvent;
-        private final IntCountsHistogram latencies = newHistogram();
+        private final SendResults own = new SendResults();
+        private final Map<Long, SendResults> results = new TreeMap<>();
         private long offered;
         private long acknowledged;
-        private long failed;
-        private long unacknowledged;
-        private long aborted;
+        private long due;
         private long silenceFromNanos;
         private long silenceToNanos;
 
         private Slot(long fromNanos, long fromEvent) {
             this.fromNanos = fromNanos;
             this.fromEvent = fromEvent;
+            results.put(fromNanos, own);
         }
 
         public long fromNanos() {
@@ -62,9 +90,9 @@ public final class SendSlots {
             return silenceToNanos;
         }
 
-        /** Returns the microseconds until the acknowledgement of each send that was due in the slot. */
-        public IntCountsHistogram latencies() {
-            return latencies;
+        /** Returns the results of its sends by the start of the fault that held them, or else by its own start. */
+        public Map<Long, SendResults> results() {
+            return Collections.unmodifiableMap(results);
         }
 
         /** Returns the number of sends that were invoked in the slot. */
@@ -77,19 +105,9 @@ public final class SendSlots {
             return acknowledged;
         }
 
-        /** Returns the number of offered sends that failed, or whose outcome is unknown. */
-        public long failed() {
-            return failed;
-        }
-
-        /** Like {@link #failed}, for the sends that were due in the slot. */
-        public long unacknowledged() {
-            return unacknowledged;
-        }
-
         /** Returns the number of sends that were due in the slot, and were invoked then or later. */
         public long due() {
-            return latencies.getTotalCount() + unacknowledged + aborted;
+            return due;
         }
     }
 
@@ -101,6 +119,9 @@ public final class SendSlots {
     void faultChanged(Event event, boolean healed) {
         advance(event);
         start(event.time(), event.index());
+        if (!healed) {
+            faultStarts.add(event.time());
+        }
         healNanos = event.time();
         nextSlotNanos = healed ? healNanos + FIRST_INTERVAL_NANOS : Long.MAX_VALUE;
     }
@@ -130,11 +151,11 @@ public final class SendSlots {
             lastAckNanos = event.time();
             long micros = Math.max(0, event.time() - operation.dueNanos()) / 1000;
             current.acknowledged += operation.notes();
-            due(operation).latencies.recordValueWithCount(micros, operation.notes());
+            countDue(operation, event.time()).latencies.recordValueWithCount(micros, operation.notes());
         } else if (isAbortedAfterItsSends(event, operation)) {
-            due(operation).aborted += operation.notes();
+            countDue(operation, event.time());
         } else {
-            failed(operation);
+            failed(operation, event.time());
         }
     }
 
@@ -147,13 +168,29 @@ public final class SendSlots {
                 && IntStream.range(0, event.sends()).allMatch(send -> event.sendOffset(send) != Event.UNKNOWN_OFFSET);
     }
 
-    private Slot due(OpenOperation operation) {
-        return operation.dueNanos() >= current.fromNanos ? current : slots.get(atTime(operation.dueNanos()));
+    /** Counts sends in the slot in which they were due, and returns where their result belongs. */
+    private SendResults countDue(OpenOperation operation, long endNanos) {
+        Slot slot = operation.dueNanos() >= current.fromNanos ? current : slots.get(atTime(operation.dueNanos()));
+        slot.due += operation.notes();
+        return results(slot, operation.dueNanos(), endNanos);
     }
 
-    void failed(OpenOperation operation) {
-        slots.get(atEvent(operation.invokeIndex())).failed += operation.notes();
-        due(operation).unacknowledged += operation.notes();
+    void failed(OpenOperation operation, long endNanos) {
+        Slot invoked = slots.get(atEvent(operation.invokeIndex()));
+        results(invoked, operation.invokeTime(), endNanos).failed += operation.notes();
+        countDue(operation, endNanos).unacknowledged += operation.notes();
+    }
+
+    private SendResults results(Slot slot, long fromNanos, long toNanos) {
+        return slot == current
+                ? slot.own
+                : slot.results.computeIfAbsent(heldFrom(slot, fromNanos, toNanos), _ -> new SendResults());
+    }
+
+    /** Returns the start of the fault that held a send of a slot between two times, or else that of the slot. */
+    public long heldFrom(Slot slot, long fromNanos, long toNanos) {
+        Long faultNanos = faultStarts.floor(fromNanos + (toNanos - fromNanos) / 2);
+        return faultNanos == null ? slot.fromNanos : Math.max(slot.fromNanos, faultNanos);
     }
 
     private void advance(Event event) {
