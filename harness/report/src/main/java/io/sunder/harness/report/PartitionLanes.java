@@ -17,7 +17,11 @@ final class PartitionLanes {
     private static final long MIN_BUCKET_NANOS = 250_000_000;
 
     /** The state of a partition from {@code time} (in nanoseconds) onwards. {@code leader} is -1 if there is none. */
-    record LeaderState(long time, int leader, int epoch, List<Integer> isr) {}
+    record LeaderState(long time, int leader, int epoch, List<Integer> isr) {
+        boolean isContinuedBy(LeaderState later) {
+            return leader == later.leader && epoch == later.epoch && isr.equals(later.isr);
+        }
+    }
 
     private final ReplicaTimeline replicas;
     private final BrokerLogs logs;

@@ -9,13 +9,11 @@ import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.TargetText;
-import io.sunder.histories.history.event.LoggedChange.AppliedState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,7 +51,7 @@ record ReplicationChange(long nanos, Type type, List<Integer> brokers, List<Stri
         ClusterTimeline cluster = history.cluster();
         List<ReplicationChange> changes = new ArrayList<>();
         for (String partition : cluster.partitions()) {
-            changes.addAll(ofLeadership(history, partition));
+            changes.addAll(ofLeadership(cluster, partition));
             for (LogTruncation cut : cluster.replicas().truncations(partition)) {
                 String from = cut.from() == ReplicaTimeline.ABSENT ? "" : " from " + cut.from();
                 changes.add(new ReplicationChange(
@@ -69,11 +67,7 @@ record ReplicationChange(long nanos, Type type, List<Integer> brokers, List<Stri
     }
 
     /** Returns the elections and the changes of the ISR of a partition, in order. */
-    private static List<ReplicationChange> ofLeadership(HistoryIndex history, String partition) {
-        ClusterTimeline cluster = history.cluster();
-        TreeSet<Long> applied = cluster.replicas().changes(partition, AppliedState.class).stream()
-                .map(AppliedState::time)
-                .collect(Collectors.toCollection(TreeSet::new));
+    private static List<ReplicationChange> ofLeadership(ClusterTimeline cluster, String partition) {
         List<Phase> phases = cluster.partition(partition).phases();
         Map<Long, Election> elections = cluster.partition(partition).elections().stream()
                 .filter(Election::wasObserved)
@@ -81,22 +75,15 @@ record ReplicationChange(long nanos, Type type, List<Integer> brokers, List<Stri
         Map<Long, ReplicaReport> starts = cluster.replicas().elections(partition).stream()
                 .collect(Collectors.toMap(ReplicaReport::epoch, start -> start));
         List<ReplicationChange> changes = new ArrayList<>();
-        // A leader may log a change before the observer sees it. Earlier phases cannot have begun later.
-        long nanos = Long.MAX_VALUE;
-        for (int i = phases.size() - 1; i > 0; i--) {
+        for (int i = 1; i < phases.size(); i++) {
             Phase phase = phases.get(i);
             Optional<Election> election = Optional.ofNullable(elections.get(phase.observedEvent()));
             Optional<ReplicaReport> start = election.map(
                             any -> starts.get((long) phase.state().epoch()))
                     .filter(logged -> logged.broker() == phase.state().leader());
-            long earliestNanos = history.times().time(phase.earliestEvent());
-            long loggedNanos = start.map(ReplicaReport::time)
-                    .or(() -> Optional.ofNullable(applied.floor(phase.observedNanos()))
-                            .filter(time -> time > earliestNanos))
-                    .orElse(nanos);
-            nanos = Math.min(nanos, Math.min(phase.observedNanos(), loggedNanos));
             String offset = start.map(logged -> ", offset " + logged.logEnd()).orElse("");
-            changes.addAll(0, between(phases.get(i - 1).state(), phase.state(), election, offset, partition, nanos));
+            changes.addAll(
+                    between(phases.get(i - 1).state(), phase.state(), election, offset, partition, phase.beganNanos()));
         }
         return changes;
     }

@@ -7,13 +7,12 @@ import io.sunder.harness.report.PartitionLanes.LeaderState;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionFinalRead;
 import io.sunder.histories.check.index.SendSlots;
+import io.sunder.histories.check.timeline.ObservedState;
+import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.Percentile;
-import io.sunder.histories.history.event.ObserverEvent;
-import io.sunder.histories.history.event.PartitionReport.Leadership;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.read.OpenOperation;
@@ -33,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 /** The time series of the HTML report, computed in one pass over a history and in memory independent of its length. */
 final class ReportSeries implements HistoryVisitor {
     private final class PartitionSeries {
-        private final List<LeaderState> ofController = new ArrayList<>();
-        private final List<LeaderState> ofBrokers = new ArrayList<>();
         /** The next offset that each process reads. */
         private final Long2LongOpenHashMap positions = new Long2LongOpenHashMap();
 
@@ -166,45 +163,19 @@ final class ReportSeries implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
-        ObserverEvent value = event.observed();
-        nodes.observed(value, event);
-        if (!(value instanceof ObserverEvent.PartitionReports all)) {
-            return;
-        }
-        partitions.forEach((name, partition) -> {
-            if (all.reports().get(new PartitionName(name)) instanceof Leadership state) {
-                LeaderState now = new LeaderState(event.time(), state.leader(), state.epoch(), state.isr());
-                List<LeaderState> states =
-                        all.source() == ObserverEvent.Source.CONTROLLER ? partition.ofController : partition.ofBrokers;
-                LeaderState before = states.isEmpty() ? null : states.getLast();
-                // Ignore older epochs, which come from brokers with stale metadata.
-                if (before == null
-                        || (now.epoch() >= before.epoch()
-                                && !now.equals(
-                                        new LeaderState(now.time(), before.leader(), before.epoch(), before.isr())))) {
-                    states.add(now);
-                }
-            }
-        });
+        nodes.observed(event.observed(), event);
     }
 
-    /**
-     * Returns the observed states of a partition, or an empty list if it is not drawn. The brokers' metadata lags
-     * behind the controller and skips states, so it is used only for epochs after the controller's last known one.
-     * Without either, the added logs are used.
-     */
+    /** Returns the states of a partition, as the checker has found them. Without any, the added logs are used. */
     List<LeaderState> states(String name) {
-        PartitionSeries partition = partitions.get(name);
-        if (partition == null) {
-            return List.of();
+        List<LeaderState> states = new ArrayList<>();
+        for (Phase phase : index.cluster().partition(name).phases()) {
+            ObservedState state = phase.state();
+            LeaderState now = new LeaderState(phase.beganNanos(), state.leader(), state.epoch(), state.isr());
+            if (states.isEmpty() || !states.getLast().isContinuedBy(now)) {
+                states.add(now);
+            }
         }
-        List<LeaderState> states = new ArrayList<>(partition.ofController);
-        Optional<LeaderState> last = states.stream().reduce((one, later) -> later);
-        partition.ofBrokers.stream()
-                .filter(state -> last.isEmpty()
-                        || (state.epoch() > last.get().epoch()
-                                && state.time() >= last.get().time()))
-                .forEach(states::add);
         return states.isEmpty() ? lanes.loggedStates(name) : states;
     }
 

@@ -13,11 +13,13 @@ import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.CleanupText;
 import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Verdict;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,11 +146,24 @@ record ReportSummary(
                                                         .map(Fact::description))
                                         .toList()),
                         LinkedHashMap::new,
-                        Collectors.mapping(group -> group.describe(), Collectors.joining(", "))));
+                        Collectors.collectingAndThen(Collectors.toList(), ReportSummary::describe)));
         return violations.entrySet().stream()
                 .map(entry -> new MechanismView(
                         entry.getValue(), entry.getKey().get(0), entry.getKey().get(1)))
                 .toList();
+    }
+
+    /** Counts each anomaly once, since the page does not show the circumstances in which its groups differ. */
+    private static String describe(List<ViolationGroup> groups) {
+        Map<AnomalyKind, ViolationGroup> byKind = new LinkedHashMap<>();
+        for (ViolationGroup group : groups) {
+            byKind.merge(group.signature().anomaly(), group, (one, other) -> {
+                Map<String, Long> counts = new HashMap<>(one.counts());
+                other.counts().forEach((partition, count) -> counts.merge(partition, count, Long::sum));
+                return one.withCounts(counts);
+            });
+        }
+        return byKind.values().stream().map(ViolationGroup::describe).collect(Collectors.joining(", "));
     }
 
     /**

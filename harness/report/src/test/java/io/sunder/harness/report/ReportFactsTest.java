@@ -3,19 +3,27 @@ package io.sunder.harness.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.cluster.incident.BrokerLogs;
+import io.sunder.harness.diagnosis.Fact;
+import io.sunder.harness.diagnosis.Signature;
+import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.verdict.AnomalyKind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -33,7 +41,11 @@ class ReportFactsTest {
         var checked = HistoryCheck.examine(HISTORY);
         index = checked.history();
         page = RunReport.of(checked, new ReportPreparation(), HISTORY, Optional.empty(), BrokerLogs.NONE, Path.of("."));
-        data = JsonMapper.shared()
+        data = data(page);
+    }
+
+    private static JsonNode data(String page) throws IOException {
+        return JsonMapper.shared()
                 .readTree(new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder()
                         .decode(page.split("id=\"data\" type=\"application/gzip\">", -1)[1]
                                 .split("<", 2)[0]))));
@@ -81,6 +93,45 @@ class ReportFactsTest {
         assertThat(data.at("/partitions/0/states/2").toString()).isEqualTo("[10100.0,3,2,[2,3]]");
         assertThat(data.at("/partitions/0/leaders").toString())
                 .contains("[2,1,3120.0,10200.0]", "[3,2,15000.0,33000.0]");
+    }
+
+    @Test
+    void anElectionThatItsLeaderLoggedBeforeTheObserverSawItHasThatTimeEverywhere(@TempDir Path folder)
+            throws IOException {
+        Path history = Files.writeString(
+                folder.resolve("early.jsonl"),
+                Files.readString(HISTORY).replace("\"at\":3120000000", "\"at\":2900000000"));
+        var checked = HistoryCheck.examine(history);
+        String early =
+                RunReport.of(checked, new ReportPreparation(), history, Optional.empty(), BrokerLogs.NONE, folder);
+
+        assertThat(data(early).at("/partitions/0/states/1").toString()).isEqualTo("[2900.0,2,1,[2,3]]");
+        assertThat(checked.history()
+                        .cluster()
+                        .partition("orders-0")
+                        .leaderChanges()
+                        .getFirst()
+                        .describe())
+                .endsWith("at 2.900 s");
+        assertThat(ReplicationChange.all(checked.history()))
+                .filteredOn(change -> change.type() == ReplicationChange.Type.ELECTED)
+                .map(ReplicationChange::nanos)
+                .containsExactly(2_900_000_000L, 10_100_000_000L);
+    }
+
+    @Test
+    void groupsThatDifferOnlyInTheirCircumstancesAreCountedTogether() throws IOException {
+        var checked = HistoryCheck.examine(HISTORY);
+        var groups = Stream.of(Fact.AFTER_CRASH, Fact.AFTER_ELECTION)
+                .map(fact -> new ViolationGroup(
+                        new Signature(AnomalyKind.LOST_WRITE, Set.of(Fact.ALLOWED_BY_SETTINGS, fact)),
+                        Map.of("orders-0", 3L)))
+                .toList();
+
+        assertThat(ReportSummary.of(checked.verdict(), index, groups, List.of(), BrokerLogs.NONE)
+                        .mechanisms())
+                .map(ReportSummary.MechanismView::violations)
+                .containsExactly("6 lost-write in orders-0");
     }
 
     @Test

@@ -30,7 +30,7 @@ final class FindingContext {
                 .filter(fault -> fault.activeBetween(fromNanos, toNanos))
                 .map(FindingContext::describe);
         Stream<String> nearElections = history.cluster().partition(partition).leaderChanges().stream()
-                .filter(election -> election.observedNanos() >= fromNanos && election.observedNanos() <= toNanos)
+                .filter(election -> election.nanos() >= fromNanos && election.nanos() <= toNanos)
                 .map(Election::describe);
         return Stream.concat(nearFaults, nearElections).limit(MAX_ENTRIES).toList();
     }

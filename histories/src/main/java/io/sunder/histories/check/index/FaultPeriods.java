@@ -106,8 +106,8 @@ public final class FaultPeriods {
                                                 .size())
                                 : size);
                 if ((!state.hasLeader() || size < full) && (i + 1 < phases.size() || !deleted)) {
-                    long toNanos = i + 1 < phases.size() ? phases.get(i + 1).observedNanos() : NEVER;
-                    all.merge(phases.get(i).observedNanos(), toNanos, Math::max);
+                    long toNanos = i + 1 < phases.size() ? phases.get(i + 1).beganNanos() : NEVER;
+                    all.merge(phases.get(i).beganNanos(), toNanos, Math::max);
                 }
             }
         }

@@ -61,7 +61,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private final Map<String, PartitionIndex> byName = new HashMap<>();
     private final EventTimes times = new EventTimes();
     private final ClientNames clients = new ClientNames();
-    private final ClusterTimeline cluster = new ClusterTimeline();
+    private final ClusterTimeline cluster = new ClusterTimeline(times);
     private final Faults faults = cluster.faults();
 
     private final FinalReads finalReads = new FinalReads(this::partition);

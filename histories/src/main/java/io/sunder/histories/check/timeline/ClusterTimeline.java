@@ -57,7 +57,13 @@ public final class ClusterTimeline {
     private final Map<String, NavigableMap<Long, ContractEvent>> contractEvents = new TreeMap<>();
     private final List<Recorded<ApplicationObservation>> application = new ArrayList<>();
     private final List<Recovery> recoveries = new ArrayList<>();
+    private final EventTimes times;
     private @Nullable NodeTimeline nodes;
+
+    /** Creates an empty timeline. The caller adds each event to {@code times}. */
+    public ClusterTimeline(EventTimes times) {
+        this.times = times;
+    }
 
     public void onHeader(HistoryHeader header) {
         bounds.onHeader(header);
@@ -188,7 +194,7 @@ public final class ClusterTimeline {
 
     private PartitionTimeline timeline(String name) {
         ObservedPartition reports = observed.getOrDefault(name, new ObservedPartition(name));
-        return new PartitionTimeline(reports, bounds.isrKeptUntil(reports), replicas.inEventOrder(name), nodes());
+        return new PartitionTimeline(reports, bounds.isrKeptUntil(reports), replicas, nodes(), times);
     }
 
     /**

@@ -10,7 +10,7 @@ import java.util.List;
  * @param earliestEvent all events below this index preceded the new leader's first action
  * @param observedEvent index of the event that reported the election. If the history only leaves room for one, it is
  *     the index of the next report, or {@link EventIndex#NEVER}
- * @param observedNanos time of that event
+ * @param nanos the time that texts and charts give for it; see {@link Phase#beganNanos}
  * @param isrBefore the last ISR before the election that was not empty
  * @param elrBefore the eligible leader replicas before the election, if they were observed
  * @param after the first state after the election
@@ -24,7 +24,7 @@ public record Election(
         int to,
         long earliestEvent,
         long observedEvent,
-        long observedNanos,
+        long nanos,
         List<Integer> isrBefore,
         List<Integer> elrBefore,
         ObservedState after,
@@ -72,6 +72,6 @@ public record Election(
         String outside = isrBefore.contains(to)
                 ? " (outside the eligible leader replicas " + elrBefore + ")"
                 : " (outside the ISR " + isrBefore + ")";
-        return leaders + (unclean() ? outside : "") + " at " + EventTimes.seconds(observedNanos);
+        return leaders + (unclean() ? outside : "") + " at " + EventTimes.seconds(nanos);
     }
 }

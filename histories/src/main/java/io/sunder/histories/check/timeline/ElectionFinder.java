@@ -99,7 +99,7 @@ final class ElectionFinder {
                 to,
                 afterMissed.orElse(after).earliestEvent(),
                 after.observedEvent(),
-                after.observedNanos(),
+                after.beganNanos(),
                 isrBefore,
                 phases.get(phases.size() - 2).state().elr(),
                 after.state(),

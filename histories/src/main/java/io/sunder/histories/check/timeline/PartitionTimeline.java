@@ -41,13 +41,17 @@ public final class PartitionTimeline {
     private final long isrKeptUntilEvent;
 
     PartitionTimeline(
-            ObservedPartition observed, long isrKeptUntilEvent, List<ReplicaReport> reports, NodeTimeline nodes) {
+            ObservedPartition observed,
+            long isrKeptUntilEvent,
+            ReplicaTimeline replicas,
+            NodeTimeline nodes,
+            EventTimes times) {
         this.name = observed.name();
         this.observed = observed;
-        this.reports = reports;
+        this.reports = replicas.inEventOrder(name);
         this.nodes = nodes;
         this.epochs = new ReplicaEpochs(observed, reports);
-        this.phases = List.copyOf(Phases.of(observed, epochs));
+        this.phases = Phases.dated(Phases.of(observed, epochs), name, replicas, times);
         this.leftEpochEvents = phases.stream().mapToLong(this::leftEpochBy).toArray();
         this.isrEvents = Stream.of(
                         LongStream.of(leftEpochEvents),

@@ -6,6 +6,8 @@ package io.sunder.histories.check.timeline;
  * @param earliestEvent all events below this index preceded the phase
  * @param observedEvent index of the first event that reported the state
  * @param observedNanos time of that event
+ * @param beganNanos the time of the earliest evidence of the phase: that event, or a line in the leader's log. Texts
+ *     and charts date the phase by it
  * @param currentEvent index of the first report by the controller, or {@link EventIndex#NEVER}
  * @param appliedEvent index of the first event by which the leader had applied the state, or {@link EventIndex#NEVER}
  * @param confirmedEvent the phase lasted beyond all events below this index
@@ -17,6 +19,7 @@ public record Phase(
         long earliestEvent,
         long observedEvent,
         long observedNanos,
+        long beganNanos,
         long currentEvent,
         long appliedEvent,
         long confirmedEvent,
@@ -31,6 +34,20 @@ public record Phase(
         return currentEvent != EventIndex.NEVER;
     }
 
+    Phase beginningAt(long nanos) {
+        return new Phase(
+                state,
+                earliestEvent,
+                observedEvent,
+                observedNanos,
+                nanos,
+                currentEvent,
+                appliedEvent,
+                confirmedEvent,
+                afterMissedEpochs,
+                gap);
+    }
+
     /** Returns this phase, prolonged by a later one with the same state. */
     Phase prolongedBy(Phase later) {
         return new Phase(
@@ -38,6 +55,7 @@ public record Phase(
                 earliestEvent,
                 observedEvent,
                 observedNanos,
+                beganNanos,
                 Math.min(currentEvent, later.currentEvent),
                 Math.min(appliedEvent, later.appliedEvent),
                 Math.max(confirmedEvent, later.confirmedEvent),

@@ -1,8 +1,14 @@
 package io.sunder.histories.check.timeline;
 
 import io.sunder.histories.check.timeline.Observation.Authority;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.history.event.LoggedChange.AppliedState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +45,37 @@ final class Phases {
                 .filter(one -> one.state().epoch() > lastEpoch)
                 .forEach(builder::add);
         return builder.phases;
+    }
+
+    /** Dates phases by their leaders' logs, which may show a change before the observer sees it. */
+    static List<Phase> dated(List<Phase> phases, String partition, ReplicaTimeline replicas, EventTimes times) {
+        TreeSet<Long> applied = replicas.changes(partition, AppliedState.class).stream()
+                .map(AppliedState::time)
+                .collect(Collectors.toCollection(TreeSet::new));
+        Map<Long, List<ReplicaReport>> starts = replicas.inEventOrder(partition).stream()
+                .filter(ReplicaReport::leads)
+                .collect(Collectors.groupingBy(ReplicaReport::epoch));
+        Phase[] dated = new Phase[phases.size()];
+        // A phase cannot have begun after the next one.
+        long nanos = Long.MAX_VALUE;
+        for (int i = phases.size() - 1; i >= 0; i--) {
+            Phase phase = phases.get(i);
+            ObservedState state = phase.state();
+            nanos = Math.min(nanos, phase.observedNanos());
+            Optional<Long> logged = Optional.empty();
+            if (i > 0 && state.epoch() > phases.get(i - 1).state().epoch()) {
+                logged = starts.getOrDefault((long) state.epoch(), List.of()).stream()
+                        .filter(start -> start.broker() == state.leader() && start.event() >= phase.earliestEvent())
+                        .map(ReplicaReport::time)
+                        .findFirst();
+            } else if (i > 0) {
+                logged = Optional.ofNullable(applied.floor(phase.observedNanos()))
+                        .filter(time -> time > times.time(phase.earliestEvent()));
+            }
+            nanos = Math.min(nanos, logged.orElse(nanos));
+            dated[i] = phase.beginningAt(nanos);
+        }
+        return List.of(dated);
     }
 
     private void add(Observation observation) {
@@ -80,6 +117,7 @@ final class Phases {
                 observation.state(),
                 earliestEvent,
                 observation.event(),
+                observation.timeNanos(),
                 observation.timeNanos(),
                 current ? observation.event() : EventIndex.NEVER,
                 observation.authority() == Authority.LEADER ? observation.event() : EventIndex.NEVER,
