@@ -72,7 +72,6 @@
     <palantir.version>2.103.0</palantir.version>
     <!-- The JUnit tags to run. The default is the first tier; .ci/run and .ci/nightly select others with -Dgroups. -->
     <groups>none() | verify</groups>
-    <output.directory>${project.build.directory}</output.directory>
     <!-- Failsafe no longer honours -DskipTests by itself. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -533,14 +532,13 @@
         </plugins>
       </build>
     </profile>
-    <!-- Compiler warnings, Error Prone, the format, and the declared dependencies. .ci/run activates it. -->
+    <!-- Compiler warnings, Error Prone, the format, and the declared dependencies: "mvn -Plint", without a goal. -->
     <profile>
       <id>lint</id>
-      <properties>
-        <!-- Classes that were compiled without lint must not count as up to date. ArchUnit recognizes tests by "target/test-classes". -->
-        <output.directory>${project.build.directory}/lint/target</output.directory>
-      </properties>
       <build>
+        <!-- Classes that were compiled without lint must not count as up to date, and another build may run meanwhile. -->
+        <directory>${project.basedir}/target/lint</directory>
+        <defaultGoal>test-compile</defaultGoal>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -705,8 +703,6 @@
   </profiles>
 
   <build>
-    <outputDirectory>${output.directory}/classes</outputDirectory>
-    <testOutputDirectory>${output.directory}/test-classes</testOutputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>

@@ -4,7 +4,6 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.sunder.harness.io.files.ModuleClassPath;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -31,13 +30,9 @@ final class MainClasses {
             "harness/extensions/hunt",
             "harness/testkit");
 
-    /** The build with lint has a directory of its own. */
-    private static final Path OUTPUT =
-            Path.of("").toAbsolutePath().relativize(ModuleClassPath.location("sunder-testkit"));
-
     static final JavaClasses ALL = new ClassFileImporter()
             .importPaths(MODULES.stream()
-                    .map(module -> Path.of("../..", module).resolve(OUTPUT))
+                    .map(module -> Path.of("../..", module, "target/classes"))
                     .toList());
 
     private MainClasses() {}
