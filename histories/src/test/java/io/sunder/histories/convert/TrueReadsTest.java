@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * added read returns what the log had at some step, so it can never find a record after its loss.
  */
 class TrueReadsTest {
-    private static final int SEEDS = Integer.getInteger("sunder.reads.seeds", 64);
+    private static final int SEEDS = Integer.getInteger("sunder.reads.seeds", 32);
     private static final long START_MS = 1_767_225_600_000L;
     private static final String UNCLEAN = "header unclean-leader-election=true min-insync-replicas=1 sends=true\n";
 

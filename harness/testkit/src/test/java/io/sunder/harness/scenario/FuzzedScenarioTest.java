@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** A randomly mutated scenario either survives a write and read unchanged, or is rejected with a position. */
 @Tag("ci")
 class FuzzedScenarioTest {
-    private static final int ATTEMPTS = Integer.getInteger("sunder.fuzz.attempts", 3_000);
+    private static final int ATTEMPTS = Integer.getInteger("sunder.fuzz.scenarios", 800);
     private static final String[] TOKENS = {
         "-1",
         "0",

@@ -36,22 +36,15 @@ class HistoryGeneratorTest {
     }
 
     @Test
-    void everyHistoryIsValid() {
-        for (long seed = 0; seed < SEEDS; seed++) {
-            HistoryShape shape = HistoryShape.generate(seed, STEPS);
-            Verdict verdict = verdict(shape);
-            assertEquals("valid", verdict.outcome().json(), () -> shape + "\n" + verdict.toPrettyJson());
-        }
-    }
-
-    @Test
-    void theHistoriesCoverWhatTheContractsAllow() {
+    void theHistoriesAreValidAndCoverWhatTheContractsAllow() {
         Map<AnomalyKind, Long> found = new EnumMap<>(AnomalyKind.class);
         Set<Acks> acks = new HashSet<>();
         Set<Assignment> assignments = new HashSet<>();
         Set<String> operations = new HashSet<>();
         for (long seed = 0; seed < SEEDS; seed++) {
-            Verdict verdict = verdict(HistoryShape.generate(seed, STEPS));
+            HistoryShape shape = HistoryShape.generate(seed, STEPS);
+            Verdict verdict = verdict(shape);
+            assertEquals("valid", verdict.outcome().json(), () -> shape + "\n" + verdict.toPrettyJson());
             verdict.findings().forEach(f -> found.merge(f.kind(), f.count(), Long::sum));
             acks.add(verdict.contract().acks());
             assignments.add(verdict.contract().assignment());

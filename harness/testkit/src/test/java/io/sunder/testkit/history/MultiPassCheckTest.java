@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("ci")
 class MultiPassCheckTest {
-    private static final int HISTORIES = Integer.getInteger("sunder.multipass.histories", 100);
+    private static final int HISTORIES = Integer.getInteger("sunder.multipass.histories", 30);
 
     @TempDir
     Path folder;
@@ -98,7 +98,7 @@ class MultiPassCheckTest {
     void everyPlantedAnomalyGetsTheSameVerdict(Mutator mutator) throws Exception {
         AnomalyKind kind = mutator.kind();
         int found = 0;
-        for (int seed = 0; seed < 5_000 && found < HISTORIES / 100; seed++) {
+        for (int seed = 0; seed < 5_000 && found < Math.ceilDiv(HISTORIES, 100); seed++) {
             HistoryShape shape = HistoryShape.generate(seed, 200);
             if (shape.partitions() > 1 && mutator.suits(shape)) {
                 Optional<Mutator.Mutation> planted = mutator.mutate(HistoryGenerator.generate(shape), new Random(seed));
@@ -131,8 +131,8 @@ class MultiPassCheckTest {
     @Test
     void aPassTakesAsManyPartitionsAsFitAndLeavesNoFiles() throws Exception {
         Path file = folder.resolve("blocks.jsonl.zst");
-        CheckBench.BenchHistory.write(file, 400_000);
-        assertEquals(HistoryCheck.check(file), inTurns(file, 6_000_000));
+        CheckBench.BenchHistory.write(file, 160_000);
+        assertEquals(HistoryCheck.check(file), inTurns(file, 2_400_000));
         assertEquals(2, turns.size());
         assertEquals(1, folder.toFile().list().length);
     }

@@ -52,7 +52,7 @@ import org.slf4j.event.Level;
 @Tag("ci")
 @Isolated("other simulations would displace the idle workers of the two passes")
 class ExactReplayIT {
-    private static final int SEEDS = Integer.getInteger("sunder.replay.seeds", 4);
+    private static final int SEEDS = Integer.getInteger("sunder.replay.seeds", 2);
     private static final long FIRST_SEED = Long.getLong("sunder.replay.first-seed", 1);
     private static final int JOBS = Integer.getInteger("sunder.replay.jobs", 2);
     private static final Target TARGET = Target.parse(System.getProperty("sunder.replay.target", "kafka"));

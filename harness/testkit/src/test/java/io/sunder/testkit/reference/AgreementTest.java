@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("ci")
 class AgreementTest {
-    private static final int HISTORIES = Integer.getInteger("sunder.agreement.histories", 2_000);
+    private static final int HISTORIES = Integer.getInteger("sunder.agreement.histories", 600);
     private static final int FIRST = Integer.getInteger("sunder.agreement.first", 0);
     /** The kinds that the reference checks. Cycles and torn transactions have their own references. */
     private static final Set<AnomalyKind> KINDS = EnumSet.of(

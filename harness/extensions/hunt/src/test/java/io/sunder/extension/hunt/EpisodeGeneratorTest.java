@@ -2,6 +2,7 @@ package io.sunder.extension.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -121,7 +122,7 @@ class EpisodeGeneratorTest {
                 // These features exclude the fault.
                 .filter(plan ->
                         Collections.disjoint(plan.features().names(), Set.of("spare-broker", "small-send-buffers")))
-                .limit(1_000)
+                .limit(2L * PLANS)
                 .toList();
         int shuffled = 0;
         for (EpisodePlan plan : plans) {
@@ -134,7 +135,7 @@ class EpisodeGeneratorTest {
                 }
             }
         }
-        assertThat(shuffled).isBetween(560, 680);
+        assertThat((double) shuffled / plans.size()).isCloseTo(0.62, within(1.9 / Math.sqrt(plans.size())));
     }
 
     @Test

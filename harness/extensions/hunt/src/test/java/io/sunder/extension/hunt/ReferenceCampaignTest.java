@@ -62,6 +62,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -501,6 +502,7 @@ class ReferenceCampaignTest {
     }
 
     @Test
+    @Tag("search")
     void aRareRegressionShowsInTheRunsOfSeveralScenarios() throws Exception {
         expectPendingLoss(run(every(7, always(LOST_WRITE)), VALID), "1 of 10 on your build");
         folder = "other";
