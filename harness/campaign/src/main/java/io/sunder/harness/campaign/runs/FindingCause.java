@@ -117,6 +117,23 @@ public record FindingCause(String name) {
         return anomaly.isLoss() ? AnomalyKind.LOST_WRITE : anomaly;
     }
 
+    /**
+     * Returns the name for a reader. In place of the {@linkplain #unified one kind} for all losses, it has those that
+     * were found, as the verdicts name them.
+     *
+     * @param origins the {@linkplain #origin origins} of the findings that have this cause
+     */
+    public String nameFor(List<Signature> origins) {
+        String losses = origins.stream()
+                .map(Signature::anomaly)
+                .filter(AnomalyKind::isLoss)
+                .distinct()
+                .sorted()
+                .map(AnomalyKind::json)
+                .collect(Collectors.joining(" or "));
+        return losses.isEmpty() ? name : name.replaceFirst("^" + AnomalyKind.LOST_WRITE.json(), losses);
+    }
+
     /** Returns the first words of an error's root cause, without those that name a partition, a directory or an id. */
     private static String with(Optional<String> error) {
         if (error.isEmpty()) {

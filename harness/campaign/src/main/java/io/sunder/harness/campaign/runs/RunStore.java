@@ -20,8 +20,14 @@ import java.util.stream.Stream;
 /** The store of run directories in a campaign, hunt or shrink directory. Only runs that are evidence are kept. */
 public final class RunStore {
     /** The files of a run that summaries link to, the most useful first. */
-    private static final List<String> LINKED_FILES =
-            List.of("report.html", "verdict.json", "history.jsonl.zst", TraceFile.NAME, "schedule.yaml", "sunder.log");
+    private static final List<String> LINKED_FILES = List.of(
+            "report.html",
+            "verdict.json",
+            "history.jsonl.zst",
+            TraceFile.NAME,
+            "schedule.yaml",
+            "shrunk.yaml",
+            "sunder.log");
 
     private final Path parent;
     private final Path root;

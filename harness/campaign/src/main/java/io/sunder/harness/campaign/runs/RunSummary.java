@@ -145,7 +145,8 @@ public record RunSummary(
                         findings.statusOf(group, expectation),
                         findings.attribution(group)
                                 .filter(answer -> answer.kind() == ReferenceAnswer.REGRESSION)
-                                .map(FindingAttribution::cause)))
+                                .map(answer -> new FindingCause(answer.cause())
+                                        .nameFor(List.of(FindingCause.origin(group, groups))))))
                 .toList();
         return new RunCriterion(
                 Optional.of(key.toString()),

@@ -52,7 +52,7 @@ public final class CampaignHtml {
                 ScenarioResults.of(report.results()).stream()
                         .map(results -> row(results, report))
                         .toList());
-        model.put("findings", report.findings().sections());
+        model.put("findings", findings(report));
         model.put("grid", CampaignTrend.grid(trend.all()));
         model.put("unexpected", runModels(report, unexpected.stream()));
         model.put(
@@ -87,17 +87,50 @@ public final class CampaignHtml {
         return row;
     }
 
+    private static List<Map<String, Object>> findings(CampaignReport report) {
+        Map<String, List<FileLink>> byPath = new HashMap<>();
+        report.results()
+                .forEach(result -> result.directory()
+                        .ifPresent(run ->
+                                byPath.put(HtmlTemplates.relative(run.path()).toString(), files(report, result))));
+        return report.findings().sections().stream()
+                .map(section -> Map.<String, Object>of(
+                        "section",
+                        section,
+                        "lines",
+                        section.lines().stream()
+                                .map(line -> linked(line, byPath))
+                                .toList()))
+                .toList();
+    }
+
+    /** Splits a line before the path of the run that it ends with, which becomes a link to that run's first file. */
+    private static Map<String, Object> linked(String line, Map<String, List<FileLink>> byPath) {
+        for (int start = line.indexOf(' ') + 1; start > 0; start = line.indexOf(' ', start) + 1) {
+            List<FileLink> files = byPath.getOrDefault(line.substring(start), List.of());
+            if (!files.isEmpty()) {
+                return Map.of(
+                        "text", line.substring(0, start),
+                        "run", List.of(new FileLink(files.getFirst().href(), line.substring(start))));
+            }
+        }
+        return Map.of("text", line, "run", List.of());
+    }
+
+    private static List<FileLink> files(CampaignReport report, RunSummary result) {
+        return report.files().getOrDefault(result.key(), List.of()).stream()
+                .map(Path::of)
+                .map(file -> FileLink.to(file, file.getFileName().toString()))
+                .toList();
+    }
+
     private static List<Map<String, Object>> runModels(CampaignReport report, Stream<RunSummary> results) {
         return results.map(result -> runModel(report, result)).toList();
     }
 
     private static Map<String, Object> runModel(CampaignReport report, RunSummary result) {
-        List<FileLink> files = report.files().getOrDefault(result.key(), List.of()).stream()
-                .map(Path::of)
-                .map(file -> FileLink.to(file, file.getFileName().toString()))
-                .toList();
         String tone = result.result() == Result.FAILED ? "failed" : "unknown";
         List<String> command = report.plan().command(result).stream().toList();
-        return Map.of("result", result, "tone", tone, "command", command, "files", files);
+        return Map.of("result", result, "tone", tone, "command", command, "files", files(report, result));
     }
 }

@@ -54,7 +54,12 @@ final class CauseSummary {
     private final Sighting shown;
 
     private CauseSummary(String name, List<Sighting> sightings) {
-        this.name = name;
+        this.name = new FindingCause(name)
+                .nameFor(sightings.stream()
+                        .flatMap(each -> each.violations.stream()
+                                .map(found -> FindingCause.origin(
+                                        found, each.run.findings().groups())))
+                        .toList());
         this.sightings = sightings;
         this.shown = Collections.min(
                 sightings,

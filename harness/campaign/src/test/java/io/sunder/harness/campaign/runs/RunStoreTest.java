@@ -41,7 +41,7 @@ class RunStoreTest {
     @Test
     void listsTheFilesOfARunRelativeToTheParentDirectory() throws IOException {
         RunDirectory run = run("a");
-        for (Path file : List.of(run.log(), run.schedule(), run.history(), run.verdict())) {
+        for (Path file : List.of(run.log(), run.schedule(), run.shrunk(), run.history(), run.verdict())) {
             Files.createFile(file);
         }
         String name = run.path().getFileName().toString();
@@ -52,6 +52,7 @@ class RunStoreTest {
                         below + "verdict.json",
                         below + "history.jsonl.zst",
                         below + "schedule.yaml",
+                        below + "shrunk.yaml",
                         below + "sunder.log"),
                 new RunStore(store).files(result("/elsewhere/runs/a/" + name)));
         assertEquals(List.of(), new RunStore(store).files(result("")));

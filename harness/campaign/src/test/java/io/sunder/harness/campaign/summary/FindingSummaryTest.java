@@ -46,6 +46,33 @@ class FindingSummaryTest {
     }
 
     @Test
+    void lossesAreOneFindingWithTheNamesThatTheirVerdictsHave() {
+        RunSummary read = run(1, group(AnomalyKind.VANISHED_READ, "orders-0"));
+
+        assertThat(lines(read))
+                .singleElement()
+                .asString()
+                .contains(" vanished-read in 1 run")
+                .doesNotContain("lost-write");
+        assertThat(lines(read, run(2, group(LOST_WRITE, "orders-0"))))
+                .singleElement()
+                .asString()
+                .contains(" lost-write or vanished-read in 2 runs");
+    }
+
+    @Test
+    void thePageLinksTheRunThatAFindingNames() {
+        RunSummary saved = run(1, group(LOST_WRITE, "orders-0")).movedTo("my runs/<x>");
+        CampaignReport report = CampaignReport.of(
+                new CampaignPlan(List.of(saved.key()), "1", Map.of()),
+                List.of(saved),
+                Map.of(saved.key(), List.of("runs/hunt/<x>/report.html")));
+
+        assertThat(CampaignHtml.of(report, CampaignTrend.EMPTY))
+                .contains(" in <a href=\"runs/hunt/%3Cx%3E/report.html\">my runs/&lt;x&gt;</a></p>");
+    }
+
+    @Test
     void twoMechanismsOfOneAnomalyAreTwoFindings() {
         assertThat(lines(
                         run(1, group(DUPLICATE, "orders-0", Fact.RESULT_BEFORE_COMMIT)),
