@@ -64,8 +64,13 @@ public final class Browser implements AutoCloseable {
     }
 
     public void open(Path page) {
+        open(page.toUri().toString());
+    }
+
+    /** Loads a report anew, even if only the fragment of the address differs from the current one. */
+    public void open(String address) {
         driver.get("about:blank");
-        driver.get(page.toUri().toString());
+        driver.get(address);
         awaitDrawn();
     }
 
@@ -117,6 +122,19 @@ public final class Browser implements AutoCloseable {
 
     public String text(String selector) {
         return one(selector).getText();
+    }
+
+    /** Returns whether the centre of an element is in the window, and not covered by another element. */
+    public boolean isOnTop(WebElement element) {
+        return Boolean.TRUE.equals(driver.executeScript("""
+                const {x, y, width, height} = arguments[0].getClientRects()[0];
+                return arguments[0].contains(document.elementFromPoint(x + width / 2, y + height / 2));
+                """, element));
+    }
+
+    /** Presses keys, on whatever has the focus. */
+    public void press(CharSequence... keys) {
+        new Actions(driver).sendKeys(keys).perform();
     }
 
     /** Clicks on a pixel of a canvas that has the given colour. */

@@ -60,12 +60,8 @@ class ReportLayoutIT {
         return browser.one("#lanes button[title*='" + description + "']");
     }
 
-    /** Returns whether the centre of an element is in the window, and not covered by another element. */
     private boolean isOnTop(String selector) {
-        return Boolean.TRUE.equals(browser.driver.executeScript("""
-                const {x, y, width, height} = arguments[0].getBoundingClientRect();
-                return arguments[0].contains(document.elementFromPoint(x + width / 2, y + height / 2));
-                """, browser.one(selector)));
+        return browser.isOnTop(browser.one(selector));
     }
 
     @ParameterizedTest
@@ -150,6 +146,31 @@ class ReportLayoutIT {
         assertThat(browser.text("#now")).isEqualTo("2.000 s");
         assertThat(bar("kill broker-1").isDisplayed()).isTrue();
         assertThat(bar("pause broker-2").isDisplayed()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {500, 720, 1000})
+    void theBarsAreOneStopOfTheKeyboardAndNoneIsHiddenWhileItHasTheFocus(int height) {
+        browser.screen(1280, height, "light");
+        browser.open(report);
+        List<WebElement> bars = browser.all("#lanes button");
+        browser.one("#timeline").sendKeys(Keys.DOWN);
+
+        for (Keys key : List.of(Keys.DOWN, Keys.UP)) {
+            for (WebElement bar : key == Keys.DOWN ? bars : bars.reversed()) {
+                assertThat(browser.driver.switchTo().activeElement()).isEqualTo(bar);
+                assertThat(browser.driver.executeScript("""
+                        const [bar, ruler, tabs] = [...arguments].map(node => node.getBoundingClientRect());
+                        return bar.top >= ruler.bottom - 1 && bar.bottom <= tabs.top + 1;
+                        """, bar, browser.one("#ruler"), browser.one("#tab-list")))
+                        .as(bar.getDomAttribute("title"))
+                        .isEqualTo(true);
+                browser.press(key);
+            }
+        }
+        browser.press(Keys.TAB);
+        assertThat(browser.driver.switchTo().activeElement().getDomAttribute("role"))
+                .isEqualTo("tab");
     }
 
     @Test

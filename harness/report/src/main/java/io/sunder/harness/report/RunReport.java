@@ -64,6 +64,7 @@ public final class RunReport {
             "diagram-rows.js",
             "diagram-drawing.js",
             "diagram-pane.js",
+            "diagram-search.js",
             "diagram.js",
             "followers.js",
             "run.js");
@@ -323,6 +324,7 @@ public final class RunReport {
             double to,
             long first,
             long last,
+            long count,
             List<?> causes) {}
 
     private static List<ExtentView> extents(Verdict verdict, Findings found) {
@@ -338,6 +340,7 @@ public final class RunReport {
                     ms(extent.toNanos()),
                     ranges.isEmpty() ? -1 : ranges.get(0).first(),
                     ranges.isEmpty() ? -1 : ranges.getLast().last(),
+                    extent.count(),
                     extent.causes().stream()
                             .map(cause -> Map.of("at", ms(cause.timeNanos()), "text", cause.text()))
                             .toList()));

@@ -3,11 +3,31 @@
 
 report.tab('charts', () => {
   const charts = new Charts(byId('plots'));
-  byId('near').onchange = () => charts.build();
-  return changed => changed.has('partition') || changed.has('layout') ? charts.build() : charts.zoom();
+  report.bind('near', 'near');
+  return changed => ['partition', 'near', 'layout'].some(name => changed.has(name)) ? charts.build() : charts.zoom();
 });
 
-const describeLoss = ({first, last}) => first === last ? `offset ${first} lost` : `offsets ${first}-${last} lost`;
+function describeLoss({first, last, count}) {
+  if (count <= last - first) return `${count} records lost in offsets ${first}-${last}`;
+  return first === last ? `offset ${first} lost` : `offsets ${first}-${last} lost`;
+}
+
+/**
+ * Returns the paths of a line on which each value lasts until the next time, or to the end. Unlike uPlot's own steps, these also
+ * draw the value before a gap. "shift" is in pixels.
+ */
+const steps = (shift = 0) => (chart, series, first, last) => {
+  const [times, values, {left, width}] = [chart.data[0], chart.data[series], chart.bbox];
+  const x = i => Math.max(left, Math.min(left + width, chart.valToPos(times[i] ?? report.data.to, 'x', true) + shift * devicePixelRatio));
+  const stroke = new Path2D();
+  for (let i = first; i <= last; i++) {
+    if (values[i] == null) continue;
+    const y = chart.valToPos(values[i], 'y', true) + shift * devicePixelRatio;
+    stroke[values[i - 1] == null ? 'moveTo' : 'lineTo'](x(i), y);
+    stroke.lineTo(x(i + 1), y);
+  }
+  return {stroke, flags: 1};
+};
 
 /** Returns the options of a logarithmic axis for latencies in milliseconds. */
 function latencyAxis(values) {
@@ -32,6 +52,7 @@ class Charts {
     const partition = partitions.find(each => each.key === report.selection.partition);
     byId('near').parentNode.hidden = true;
     if (partition?.offsets.length) this.offsets(partition);
+    else this.note(`There is no chart of offsets: no broker's log end offset was recorded${partition ? ' for ' + partition.key : ''}.`);
     if (report.data.onlyLogsHaveTimes) return this.zoom();
     this.quantiles(times);
     this.latencies(times);
@@ -40,8 +61,14 @@ class Charts {
       rates.map(([, label, colour]) => ({label, colour})));
     if (partition && counts.read.some(Boolean)) {
       this.chart('Lag of the slowest consumer of ' + partition.key, 80, [times, partition.lag], [{label: 'offsets', colour: 'b0'}]);
+    } else {
+      this.note('There is no chart of consumer lag: no record was read before the final read.');
     }
     this.zoom();
+  }
+
+  note(text) {
+    element(this.root, 'p', text, 'faint');
   }
 
   zoom() {
@@ -86,7 +113,7 @@ class Charts {
         const distance = Math.hypot(x - event.offsetX, y - event.offsetY) - (record.findings.length ? 6 : 0);
         if (distance < best.distance) best = {distance, record};
       }
-      best.record ? showRecord(best.record) : report.select({time: chart.posToVal(event.offsetX, 'x')});
+      best.record ? report.go('record-events', atRecord(best.record)) : report.select({time: chart.posToVal(event.offsetX, 'x')});
     };
   }
 
@@ -111,9 +138,11 @@ class Charts {
     const losses = new Map();
     for (const {grade, extents} of report.data.findings.filter(finding => finding.loss)) {
       for (const extent of extents.filter(each => each.key === key && each.first >= 0)) {
-        const {first, last, from, colour} = losses.get(extent.at) ?? {...extent, colour: grade === 'violation' ? 'bad' : 'warn'};
+        const loss = losses.get(extent.at) ?? {...extent, count: 0, colour: grade === 'violation' ? 'bad' : 'warn'};
         losses.set(extent.at, {
-          first: Math.min(first, extent.first), last: Math.max(last, extent.last), from: Math.min(from, extent.from), to: extent.at, colour,
+          ...loss, count: loss.count + extent.count, first: Math.min(loss.first, extent.first), last: Math.max(loss.last, extent.last),
+          // A leader that does not know of its successor acknowledges records after the election that dooms them.
+          from: Math.min(loss.from, extent.from), to: Math.max(loss.to, extent.to, extent.at),
         });
       }
     }
@@ -125,27 +154,18 @@ class Charts {
     byId('near').parentNode.hidden = !losses.length;
     const [low, high] = [Math.min(...losses.map(loss => loss.first)), Math.max(...losses.map(loss => loss.last + 1))];
     const margin = Math.max(2, (high - low) / 3);
-    const scale = losses.length && byId('near').checked ? {range: () => [Math.max(0, low - margin), high + margin]} : undefined;
+    const scale = losses.length && report.selection.near ? {range: () => [Math.max(0, low - margin), high + margin]} : undefined;
     const brokers = [...new Set(offsets.map(row => row[1]))].sort((a, b) => a - b);
     const now = brokers.flatMap(() => [null, null]);
     const columns = [[], ...now.map(() => [])];
-    const note = at => [at, ...now].forEach((value, column) => columns[column].push(value));
     for (const [at, broker, end, mark] of offsets) {
       const i = 2 * brokers.indexOf(broker);
-      note(at - 0.01);
       now[i] = end < 0 ? null : end;
       now[i + 1] = end < 0 ? null : mark >= 0 ? mark : now[i + 1] && Math.min(now[i + 1], end);
-      note(at);
+      [at, ...now].forEach((value, column) => columns[column].push(value));
     }
-    note(report.data.to);
     // Each broker's lines are shifted by their width, so that replicas with the same offset remain visible.
-    const shifted = i => (...range) => {
-      const paths = uPlot.paths.stepped({align: 1})(...range);
-      const stroke = new Path2D();
-      const shift = (2 * i - brokers.length + 1) * devicePixelRatio;
-      stroke.addPath(paths.stroke, new DOMMatrix().translate(shift, shift));
-      return {...paths, stroke};
-    };
+    const shifted = i => steps(2 * i - brokers.length + 1);
     const drawn = this.chart(`Log end offset of ${key} (dashed: high watermark; gap: no response)`, 220, columns, brokers.flatMap((broker, i) =>
       [{label: 'broker ' + broker, colour: brokerColour(broker), width: 2, paths: shifted(i)}, {colour: brokerColour(broker), dash: [4, 4], paths: shifted(i)}]), {
       axis: {incrs: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap(power => [1, 2, 5].map(factor => factor * 10 ** power))},
@@ -154,7 +174,7 @@ class Charts {
     drawn.root.ariaLabel = [drawn.root.ariaLabel, ...losses.map(describeLoss)].join('; ');
   }
 
-  /** Draws a box around the offsets of each loss, from the first write until the loss, and labels those that have room. */
+  /** Draws a box around the offsets of each loss, from the first write until the loss or the last write, and labels those that have room. */
   drawLosses(chart, losses) {
     const {ctx, bbox} = chart;
     const pixel = devicePixelRatio;
@@ -189,6 +209,7 @@ class Charts {
     const key = (label, colour) => Object.assign(element(caption, 'span', label, 'key'), {style: `--colour: var(--${colour})`});
     keys.forEach(each => key(...each));
     const legend = lines.map(line => line.label && key(line.label, line.colour));
+    if (columns.slice(1).every(values => values.every(value => value == null))) element(caption, 'span', 'Nothing was recorded.');
     const axisStyle = {font: cssValue('bar-font'), stroke: cssValue('faint'), grid: {stroke: cssValue('rule'), width: 1}, ticks: {show: false}};
     const chart = new uPlot({
       width: this.root.clientWidth, height, padding: [6, 12, 6, 0], legend: {show: false},
@@ -197,17 +218,21 @@ class Charts {
       axes: [
         {...axisStyle, size: 0, splits: () => timeTicks(this.root.clientWidth).times, values: (_, ticks) => ticks.map(() => '')},
         {...axisStyle, size: parseInt(cssValue('left')), space: 20, ...axis}],
-      series: [{}, ...lines.map(line => ({stroke: cssValue(line.colour), points: {show: false}, paths: uPlot.paths.stepped({align: 1}), ...line}))],
+      series: [{}, ...lines.map(line => ({stroke: cssValue(line.colour), points: {show: false}, paths: steps(), ...line}))],
       hooks: {
         draw: [drawn => this.drawMark(drawn), drawn => draw?.(drawn)],
         setSelect: [({select: {left, width}}) => {
           if (width) report.select({from: chart.posToVal(left, 'x'), to: chart.posToVal(left + width, 'x')});
           chart.setSelect({width: 0, height: 0}, false);
         }],
-        setCursor: [({cursor: {idx}}) => legend.forEach((node, i) => {
-          const value = columns[i + 1][idx];
-          if (node) node.textContent = lines[i].label + (value == null ? '' : ': ' + Math.round(value));
-        })],
+        setCursor: [({cursor: {left}, posToVal}) => {
+          // The value under the pointer is the last one before it, which need not be the nearest.
+          const index = left < 0 ? -1 : columns[0].findLastIndex(time => time <= posToVal(left, 'x'));
+          legend.forEach((node, i) => {
+            const value = columns[i + 1][index];
+            if (node) node.textContent = lines[i].label + (value == null ? '' : ': ' + Math.round(value));
+          });
+        }],
       },
     }, columns, figure);
     Object.assign(chart.root, {role: 'img', ariaLabel: title});

@@ -139,20 +139,4 @@ class DiagramDrawing {
       injected: {text: 'made up by the link'},
     }[fate];
   }
-
-  /**
-   * Returns a predicate for the rows that contain all words of a search, in their labels or their fields. A number belongs to the word
-   * before it, and both must match entirely: "offset 21" finds "offsets 21-25", but not offset 211, epoch 21 or log-start-offset 21.
-   * The name of an API selects that API, so "produce" does not find the producer-id of every fetched batch.
-   */
-  matcher(search) {
-    const plain = text => ` ${text.toLowerCase().replace(/[\s"{}[\]:=;]+|,(?!\d)/g, ' ').replace(/ +/g, ' ')} `;
-    const apis = new Set(this.model.rows.map(row => row.api?.toLowerCase()));
-    const terms = (plain(search).match(/[^\s\d]\S* \d\S*|\S+/g) ?? []).map(term => new RegExp(apis.has(term) ? `^ ${term} ` :
-      term.replace(/[\^$.*+?()|\\]/g, '\\$&').replace(/^(\S+) /, ' $1s? ').replace(/^(?=\d)/, '(?<!\\d)').replace(/(?<=\d)$/, '(?!\\d)')));
-    const text = row => row.type !== 'arrow' ? [row.text, row.label?.partition, row.label?.text, row.fields]
-      : [row.api, row.response ? 'response' : 'request', 'from', this.name(row.from), 'to', this.name(row.to), this.fate(row)?.text,
-        ...[...row.labels, ...row.learned].flatMap(label => [label.partition, label.text]), row.fields];
-    return row => terms.every(term => term.test(row.words ??= plain(text(row).join(' '))));
-  }
 }

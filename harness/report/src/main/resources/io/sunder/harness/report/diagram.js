@@ -22,11 +22,12 @@ class Diagram {
     byId('diagram-close').onclick = () => byId('diagram-pane').classList.remove('open');
     this.findings.forEach(({kind, partition, at}) => element(byId('diagram-finding'), 'option', `${kind}, ${partition}, ${seconds(at, 1)}`));
     byId('diagram-findings').hidden = !this.finding;
-    byId('diagram-detail').value = this.finding ? 'proof' : 'all';
     byId('diagram-finding').onchange = ({target}) => this.open(this.findings[target.selectedIndex]);
     byId('diagram-previous').onclick = () => this.followHighlights(-1);
     byId('diagram-next').onclick = () => this.followHighlights(1);
-    ['detail', 'filter', 'fold'].forEach(name => byId('diagram-' + name).onchange = () => this.refilter());
+    report.bind('diagram-detail', 'detail');
+    report.bind('diagram-filter', 'only');
+    report.bind('diagram-fold', 'fold');
     // The height changes with the timeline's. Until the user scrolls, the selected row keeps its place.
     new ResizeObserver(() => this.share !== undefined && this.scroll(this.share)).observe(root);
     ['wheel', 'pointerdown', 'keydown'].forEach(type => root.addEventListener(type, () => this.share = undefined, {passive: true, capture: true}));
@@ -36,34 +37,46 @@ class Diagram {
     };
   }
 
-  /** Follows the selection. A time at which a finding occurs opens that finding. */
+  /** Follows the selection. A time at which a finding occurs opens that finding, unless the address has chosen another view. */
   update(changed) {
     const {time, partition, message, search} = report.selection;
     if (changed.has('finding')) this.highlight(this.findings[report.selection.finding] ?? this.finding);
     const searched = search !== this.search;
     if (byId('diagram-search').value !== search) byId('diagram-search').value = search;
     const moved = time !== this.time;
-    const finding = moved && !search && [this.finding, ...this.findings].find(each => each?.at === time);
+    const candidates = report.restoring ? [this.highlighted(partition)] : [this.finding, ...this.findings];
+    const finding = moved && !search && candidates.find(each => each?.at === time);
     const wanted = (message !== this.message || searched) && this.model.bySequence.get(message);
     Object.assign(this, {message, search});
     if (wanted) this.goToRow(wanted);
     else if (finding) this.open(finding);
     else if (moved || (searched && !search)) this.goTo(time);
     else if (searched) this.refilter(-1);
-    else if (partition !== this.partition || changed.has('layout')) this.refilter();
+    else if (this.filters() !== this.filtered || changed.has('layout')) this.refilter();
+  }
+
+  /** Returns a text that changes with each filter. */
+  filters() {
+    const {partition, only, fold} = report.selection;
+    return JSON.stringify([partition, only, fold, byId('diagram-detail').value, this.findings.indexOf(this.finding)]);
+  }
+
+  /** Changes the amount of detail so that something becomes visible, unless the address has chosen it. show() publishes it. */
+  preferDetail(detail) {
+    if (!report.restoring) byId('diagram-detail').value = detail;
   }
 
   highlight(finding) {
-    if (finding !== this.finding) byId('diagram-detail').value = 'proof';
+    if (finding !== this.finding) this.preferDetail('proof');
     this.finding = finding;
     byId('diagram-finding').selectedIndex = this.findings.indexOf(finding);
     byId('diagram-previous').hidden = byId('diagram-next').hidden = !finding?.messages.length;
   }
 
   /** Returns the finding to highlight, which is none while another partition is selected. */
-  highlighted() {
+  highlighted(partition = this.partition) {
     const {finding} = this;
-    return finding?.partition === this.partition || !this.isDrawn(finding?.partition) ? finding : undefined;
+    return finding?.partition === partition || !this.isDrawn(finding?.partition) ? finding : undefined;
   }
 
   isDrawn(partition) {
@@ -72,17 +85,18 @@ class Diagram {
 
   /** Selects the rows. A search covers all messages, so the other filters are hidden during one. */
   filter(pinned = -1) {
-    const matches = report.selection.search.trim() && this.drawing.matcher(report.selection.search);
+    const matches = report.selection.search.trim() && searchRows(report.selection.search, this.drawing);
     this.partition = byId('diagram-partition').textContent = report.selection.partition;
     const detail = byId('diagram-detail');
     detail.options[0].hidden = detail.options[0].disabled = !(this.highlighted()?.step >= 0);
-    if (detail.value === 'proof' && detail.options[0].disabled) detail.value = 'key';
+    if (!detail.value || detail.selectedOptions[0].disabled) detail.value = 'key';
     byId('diagram-filter').parentNode.hidden = !this.partition;
     byId('diagram-fold').parentNode.hidden = detail.value !== 'all';
     this.rows = this.model.select({
-      partition: this.partition, filter: byId('diagram-filter').checked && Boolean(this.partition),
-      detail: detail.value, fold: byId('diagram-fold').checked, finding: this.highlighted(), pinned, matches,
+      partition: this.partition, filter: report.selection.only && Boolean(this.partition),
+      detail: detail.value, fold: report.selection.fold, finding: this.highlighted(), pinned, matches,
     });
+    this.filtered = this.filters();
     byId('diagram-filters').hidden = Boolean(matches);
     byId('diagram-matches').value = matches ? counted(this.rows.filter(matches).length, 'match', 'matches') : '';
   }
@@ -116,7 +130,7 @@ class Diagram {
     this.filter();
     const row = this.rows[this.last(each => each.at <= time)];
     if (row?.type === 'hidden' && row.count) {
-      byId('diagram-detail').value = 'all';
+      this.preferDetail('all');
       this.filter();
     }
     this.show(this.last(row => row.at <= time));
@@ -126,7 +140,7 @@ class Diagram {
   goToRow(row) {
     this.time = row.at;
     this.filter();
-    if (!this.rows.includes(row)) byId('diagram-detail').value = 'all';
+    if (!this.rows.includes(row)) this.preferDetail('all');
     this.filter(row.sequence);
     this.show(this.rows.indexOf(row));
     byId('diagram-pane').classList.add('open');
@@ -138,6 +152,7 @@ class Diagram {
     this.index = index;
     this.draw(index);
     this.scroll(share);
+    report.select({detail: byId('diagram-detail').value});
   }
 
   scroll(share) {
@@ -212,8 +227,7 @@ class Diagram {
   reveal() {
     const row = this.rows[this.index];
     if (row?.type !== 'hidden') return;
-    byId('diagram-detail').value = 'all';
-    this.refilter();
+    report.select({detail: 'all'});
   }
 
   followHighlights(direction) {

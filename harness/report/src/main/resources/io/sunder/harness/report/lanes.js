@@ -57,7 +57,7 @@ class Lanes {
       this.timeline.bar(lane, item, [finding.kind], description, colour, 'anomaly').onclick = () => {
         const record = report.data.anomalies.find(each => each.findings.includes(finding) && isIn(each, extent));
         if (report.data.partitions.some(({key}) => key === extent.key)) report.select({partition: extent.key});
-        if (record) report.select({record});
+        if (record) report.select(nameRecord(record));
         this.timeline.pick(extent.at, description, record && ['Show a record', '#record-events']);
       };
     });

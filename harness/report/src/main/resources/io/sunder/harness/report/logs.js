@@ -2,13 +2,13 @@
 // The Logs tab: the server log lines of all nodes around the selected time.
 
 report.tab('logs', () => {
-  byId('filter').oninput = showLines;
-  return changed => changed.has('time') && showLines();
+  report.bind('filter', 'filter');
+  return changed => (changed.has('time') || changed.has('filter')) && showLines();
 });
 
 function showLines() {
   const moment = report.selection.time;
-  const wanted = byId('filter').value.toLowerCase();
+  const wanted = report.selection.filter.toLowerCase();
   const lines = report.data.lines.filter(line => (line.node + ' ' + line.text).toLowerCase().includes(wanted));
   const before = lines.filter(line => line.ms < moment - 20).length;
   const first = Math.max(0, before - 100);

@@ -8,37 +8,52 @@ const OUTCOMES = {
 
 const isIn = (record, extent) => extent.key === record.key && extent.first <= record.offset && record.offset <= extent.last;
 
-/** Selects a record, its partition and the time of its last client operation, and opens the Record tab. */
-function showRecord(record) {
+/** Returns the record that a selection names. Of several at one offset, that is the one with the worst fate. */
+function findRecord({record: wanted, by, of}, records = report.data.records) {
+  return records.filter(record => record.key === of && String(record[by]) === wanted.trim()).sort((a, b) => b.rank - a.rank)[0];
+}
+
+/** Returns the fields of the selection that name a record: by its offset if that is wanted and finds it, or else by its value. */
+function nameRecord(record, by = report.selection.by, records = report.data.records) {
+  const byOffset = {record: String(record.offset), by: 'offset', of: record.key};
+  return by === 'offset' && record.offset >= 0 && findRecord(byOffset, records) === record
+    ? byOffset : {record: String(record.value), by: 'value', of: record.key};
+}
+
+/** Returns the fields that select a record, its partition and the time of its last client operation. */
+function atRecord(record) {
   const drawn = report.data.partitions.some(partition => partition.key === record.key);
-  report.select({record, time: (record.completed ?? record.sent ?? record.firstRead)?.at ?? report.selection.time, ...drawn && {partition: record.key}});
-  report.open('record-events');
+  const step = record.completed ?? record.sent ?? record.firstRead;
+  return {...nameRecord(record), ...step && {time: step.at}, ...drawn && {partition: record.key}};
 }
 
 report.tab('record-events', () => {
   const trace = new RecordTrace();
-  return changed => changed.has('record') && report.selection.record && trace.trace(report.selection.record);
+  return changed => ['record', 'by', 'of'].some(name => changed.has(name)) && trace.show();
 });
 
 class RecordTrace {
   constructor() {
     const {records, anomalies} = report.data;
     [...new Set(records.map(record => record.key))].sort().forEach(key => element(byId('record-key'), 'option', key).value = key);
-    byId('trace').onclick = () => this.find();
-    byId('record').onkeydown = event => { if (event.key === 'Enter') this.find(); };
+    report.bind('record-key', 'of');
+    report.bind('record-by', 'by');
+    report.bind('record', 'record');
+    byId('trace').onclick = () => this.record && report.select(atRecord(this.record));
+    byId('record').onkeydown = event => { if (event.key === 'Enter') byId('trace').click(); };
     for (const [id, direction] of [['previous', -1], ['following', 1]]) {
       byId(id).hidden = anomalies.length < 2;
-      byId(id).onclick = () => showRecord(anomalies.at((anomalies.indexOf(report.selection.record) + direction) % anomalies.length));
+      byId(id).onclick = () => report.select(atRecord(anomalies.at((anomalies.indexOf(this.record) + direction) % anomalies.length)));
     }
   }
 
-  find() {
-    const [key, by, wanted] = [byId('record-key').value, byId('record-by').value, byId('record').value.trim()];
-    const found = report.data.records.filter(record => record.key === key && String(record[by]) === wanted).sort((a, b) => b.rank - a.rank);
-    if (found.length) return showRecord(found[0]);
-    report.select({record: undefined});
+  show() {
+    const {record, by, of} = report.selection;
+    this.record = findRecord(report.selection);
     byId('steps').replaceChildren();
-    byId('traced').textContent = `This report has no record with ${by} ${wanted} in ${key}. "sunder explain" searches the entire history.`;
+    if (this.record) return this.trace(this.record);
+    byId('traced').textContent = record.trim()
+      && `This report has no record with ${by} ${record.trim()} in ${of}. "sunder explain" searches the entire history.`;
   }
 
   /** Returns [time, text, class] for each client operation on a record. */
@@ -69,7 +84,8 @@ class RecordTrace {
         [fault.from, `fault ${fault.id} is requested: ${fault.what}, ${fault.span}`],
         fault.witnessed && [fault.witnessedAt, `fault ${fault.id} has taken effect`],
       ]).filter(Boolean),
-      ...states.filter((state, i) => state[0] <= to && !(states[i + 1]?.[0] <= from)).map(state => [state[0], describeState(state)]),
+      // A state that is replaced in the same instant would seem to follow the election that has ended it.
+      ...states.filter(([at], i) => at <= to && !(states[i + 1]?.[0] <= Math.max(from, at))).map(state => [state[0], describeState(state)]),
     ].map(step => [...step, 'faint']);
   }
 
@@ -81,7 +97,6 @@ class RecordTrace {
       .map(cause => [cause.text, [cause.at, cause.text, 'bad']]));
     const end = Math.max(begin, record.completed?.at ?? begin, ...[...causes.values()].map(step => step[0]));
     const steps = [...own, ...this.otherSteps(record), ...causes.values(), ...this.clusterSteps(record.key, begin, end)];
-    byId('steps').replaceChildren();
     for (const [at, text, tone] of steps.sort((a, b) => a[0] - b[0])) {
       const row = element(byId('steps'), 'tr');
       Object.assign(element(element(row, 'td', '', 'n'), 'a', seconds(at)), {href: '#logs', title: 'Server logs around this time'}).dataset.at = at;
@@ -90,7 +105,5 @@ class RecordTrace {
     const anomalies = record.findings.map(finding => `${finding.kind} (${finding.grade})`).join(', ');
     byId('traced').textContent = `Value ${record.value} of ${record.key}${record.offset < 0 ? '' : ', offset ' + record.offset}`
       + `${anomalies && ': ' + anomalies}.${record.reads ? '' : ' No consumer ever read it.'}`;
-    byId('record-key').value = record.key;
-    byId('record').value = record[byId('record-by').value];
   }
 }

@@ -28,7 +28,9 @@ function firstSelection({records, anomalies, findings, partitions, diagram, from
   const record = anomalies[0] ?? records.reduce((slowest, each) => latency(each) > latency(slowest) ? each : slowest, undefined);
   const extent = findings[0]?.extents[0];
   const partition = partitions.find(({key}) => key === diagram.findings[0]?.partition) ?? partitions[0];
-  return {record, partition: partition?.key ?? '', time: cause ?? extent?.at ?? record?.completed?.at ?? from};
+  const detail = diagram.findings.length ? (diagram.findings[0].step >= 0 ? 'proof' : 'key') : 'all';
+  const time = cause ?? extent?.at ?? record?.completed?.at ?? from;
+  return {...record && nameRecord(record, 'offset', records), partition: partition?.key ?? '', time, detail};
 }
 
 /** Points the commands at the report's current directory, which differs from the original after a download. */

@@ -19,6 +19,7 @@ function timeTicks(width) {
 report.tab('timeline', root => {
   const timeline = new Timeline(root);
   return changed => {
+    if (changed.has('lanes')) timeline.collapse(!report.selection.lanes);
     if (changed.has('partition') || changed.has('layout')) timeline.build();
     if (['partition', 'from', 'to', 'layout'].some(name => changed.has(name))) timeline.place();
     timeline.point();
@@ -30,17 +31,19 @@ class Timeline {
     Object.assign(this, {root, lanes: byId('lanes'), axis: byId('axis'), text: document.createElement('canvas').getContext('2d')});
     report.data.partitions.forEach(({key}) => element(byId('partition'), 'option', key).value = key);
     byId('partition').hidden = !report.data.partitions.length;
-    byId('partition').onchange = () => report.select({partition: byId('partition').value});
+    report.bind('partition', 'partition');
     document.querySelectorAll('[data-key]').forEach(button => button.onclick = () => this.press(button.dataset.key));
     root.onkeydown = event => {
       if (!event.ctrlKey && !event.metaKey && !event.altKey && this.press(event.key)) event.preventDefault();
     };
-    byId('collapse').onclick = ({target}) => {
-      const collapsed = root.classList.toggle('collapsed');
-      Object.assign(target, {ariaExpanded: !collapsed, textContent: collapsed ? 'Show lanes' : 'Hide lanes'});
-    };
+    byId('collapse').onclick = () => report.select({lanes: !report.selection.lanes});
     addEventListener('click', ({target}) => target.matches('.bar, .marker') || byId('picked').replaceChildren());
     [this.axis, this.lanes].forEach(area => this.listen(area));
+  }
+
+  collapse(collapsed) {
+    this.root.classList.toggle('collapsed', collapsed);
+    Object.assign(byId('collapse'), {ariaExpanded: !collapsed, textContent: collapsed ? 'Show lanes' : 'Hide lanes'});
   }
 
   /** A click selects a time, a drag zooms to a range, and the wheel zooms while Ctrl is held. */
@@ -92,9 +95,19 @@ class Timeline {
       '0': () => report.select({from: report.data.from, to: report.data.to}),
       ArrowLeft: () => report.select({from: from - span / 4, to: to - span / 4}),
       ArrowRight: () => report.select({from: from + span / 4, to: to + span / 4}),
+      ArrowUp: () => this.focusBar(-1),
+      ArrowDown: () => this.focusBar(1),
     }[key];
     action?.();
     return Boolean(action);
+  }
+
+  /** Moves the focus to the previous or next bar. There are too many for each to be a stop of the Tab key. */
+  focusBar(direction) {
+    const bars = [...this.lanes.querySelectorAll('button:not([hidden])')];
+    const next = bars[Math.max(0, Math.min(bars.indexOf(document.activeElement) + direction, bars.length - 1))];
+    next?.focus({preventScroll: true});
+    next?.scrollIntoView({block: 'nearest'});
   }
 
   /** Selects a time, and describes what was clicked. "link" is the text and the target of a link that follows the description. */
@@ -122,7 +135,6 @@ class Timeline {
   build() {
     this.bars = [];
     this.lanes.querySelectorAll('.lane').forEach(lane => lane.remove());
-    byId('partition').value = report.selection.partition;
     // The scrollbar of the lanes must not shift them against the axis.
     this.lanes.style.width = byId('ruler').clientWidth + 'px';
     this.text.font = cssValue('bar-font');
@@ -142,7 +154,7 @@ class Timeline {
    */
   bar(lane, {from, to, free, freeSince, covered = Infinity}, labels, description, colour, kind = '') {
     const node = element(lane, 'button', '', (to === undefined ? 'marker ' : 'bar ') + kind);
-    node.title = description;
+    Object.assign(node, {title: description, tabIndex: -1});
     node.style.setProperty('--colour', `var(--${colour})`);
     node.onclick = () => this.pick(from, description);
     const margin = to === undefined ? 500 : (to - from) / 10 + 50;

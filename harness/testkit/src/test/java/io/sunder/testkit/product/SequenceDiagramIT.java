@@ -8,8 +8,12 @@ import io.sunder.harness.cli.Browser;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.simulator.SimulatorJdk;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.Rectangle;
+import org.openqa.selenium.WebElement;
 
 /** Tests the sequence diagram and the followers of a simulated {@code kafka-missed-epoch} in a real browser. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -172,6 +177,54 @@ class SequenceDiagramIT {
         assertThat(browser.text("#diagram-selected"))
                 .startsWith("Produce request")
                 .containsPattern("acks\\s+-1");
+    }
+
+    @Test
+    void eachSearchOfTheGuideFindsWhatTheGuideSays() throws IOException {
+        // What the name of each row must contain, and what that of some row must.
+        Map<String, List<String>> expected = Map.of(
+                "produce offset 22", List.of("Produce .*offset 22 acknowledged", "^broker 1 to"),
+                "offset 21", List.of("offset 21\\b|offsets (1?\\d|2[01])-(2[1-9]|[3-9]\\d|\\d{3})\\b", "offsets 20-22"),
+                "high-watermark 20", List.of("Fetch|Metadata fetch", "HW 20"),
+                "from broker 2 diverging", List.of("^broker 2 to .*diverging", "to broker 3"),
+                "error", List.of("[A-Z]{3,}_[A-Z]+", "NOT_LEADER_OR_FOLLOWER"));
+        String table = Files.readString(Path.of("../../docs/read-a-result.md"))
+                .split("\\| Search \\|", 2)[1]
+                .split("\n\n", 2)[0];
+        assertThat(Pattern.compile("(?m)^\\| `(.*?)`").matcher(table).results().map(row -> row.group(1)))
+                .containsExactlyInAnyOrderElementsOf(expected.keySet());
+
+        expected.forEach((search, patterns) -> assertThat(search(search))
+                .as(search)
+                .allMatch(Pattern.compile(patterns.get(0)).asPredicate())
+                .anyMatch(Pattern.compile(patterns.get(1)).asPredicate()));
+        assertThat(search("from broker 2 diverging")).hasSize(2);
+        assertThat(search("to broker 2 diverging")).isNotEmpty().allMatch(row -> row.contains(" to broker 2,"));
+        assertThat(search("metadata fetch from controller")).isNotEmpty().allMatch(row -> row.startsWith("controller"));
+    }
+
+    /** Returns the names of the rows that a search finds. */
+    private List<String> search(String text) {
+        browser.one("#diagram-search").sendKeys(Keys.chord(Keys.CONTROL, "a"), text);
+        List<?> names = (List<?>) browser.driver.executeScript(
+                "return [...document.querySelectorAll('#diagram .row')].map(row => row.ariaLabel)");
+        return names.stream().map(String::valueOf).toList();
+    }
+
+    @Test
+    void twoKeysLeadToTheDiagramAndNoStopOnTheLongWayIsHidden() {
+        browser.screen(1280, 720, "light");
+        browser.open(report);
+        browser.press(Keys.TAB, Keys.ENTER);
+        assertThat(browser.driver.switchTo().activeElement()).isEqualTo(browser.one("#diagram"));
+
+        browser.open(report);
+        for (int stop = 0; !browser.driver.switchTo().activeElement().equals(browser.one("#diagram")); stop++) {
+            browser.press(Keys.TAB);
+            WebElement focused = browser.driver.switchTo().activeElement();
+            assertThat(browser.isOnTop(focused)).as(focused.getAccessibleName()).isTrue();
+            assertThat(stop).isLessThan(35);
+        }
     }
 
     @ParameterizedTest
