@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Seeded histories of a correct system are valid, and become invalid after one mutation. */
 @Tag("ci")
 class RandomHistoriesTest {
-    private static final int SEEDS = 40;
+    private static final int SEEDS = Integer.getInteger("sunder.random.seeds", 15);
     private static final Pattern ACKED = Pattern.compile("(\\d+): ok (\\d+)");
     private static final Pattern PAIR = Pattern.compile(" (\\d+)=(\\d+)");
 

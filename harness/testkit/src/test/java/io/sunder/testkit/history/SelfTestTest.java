@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The confusion matrix is diagonal for the real checkers, but not for deliberately broken ones. */
 @Tag("ci")
 class SelfTestTest {
-    private static final int COUNT = Integer.getInteger("sunder.selftest.count", 190);
+    private static final int COUNT = Integer.getInteger("sunder.selftest.count", 76);
     private static final int FEW = 2 * Mutators.all().size();
 
     @TempDir

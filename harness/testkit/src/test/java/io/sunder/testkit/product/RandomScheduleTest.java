@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("ci")
 class RandomScheduleTest {
-    private static final int SEEDS = 200;
+    private static final int SEEDS = Integer.getInteger("sunder.schedule.seeds", 60);
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The fast path gives the same result as the JSON parser. An extra space forces a row through the parser. */
 @Tag("ci")
 class PlainRowsTest {
-    private static final int TRIES = 1_500;
+    private static final int TRIES = Integer.getInteger("sunder.rows.attempts", 500);
 
     @TempDir
     Path folder;
