@@ -2,6 +2,7 @@ package io.sunder.harness.scenario;
 
 import io.sunder.harness.broker.BootstrapTarget;
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.nemesis.Schedule;
 import io.sunder.harness.io.yaml.SecretSettings;
@@ -83,6 +84,15 @@ public final class ScenarioDocument {
         return scenario;
     }
 
+    /** Returns the scenario, or empty if the document is invalid. */
+    public Optional<Scenario> compileIfValid() {
+        try {
+            return Optional.of(compile());
+        } catch (ScenarioException e) {
+            return Optional.empty();
+        }
+    }
+
     public YamlValue root() {
         return root;
     }
@@ -95,6 +105,12 @@ public final class ScenarioDocument {
     /** Returns the text of the file, unless a value has been changed. */
     public Optional<String> uneditedText() {
         return parsed.filter(file -> file.root.equals(root)).map(Parsed::text);
+    }
+
+    /** Returns the document of the file as it was parsed, if a value has been changed since. */
+    Optional<ScenarioDocument> beforeEdits() {
+        return parsed.filter(file -> !file.root.equals(root))
+                .map(file -> new ScenarioDocument(parsed, "", file.root, root.source()));
     }
 
     /** Returns whether a value is that of a scenario in the library, or an edited copy of it. */

@@ -43,6 +43,15 @@ public final class ScenarioWriter {
                 : document.comments() + text(scenario);
     }
 
+    /** Returns the file as its author wrote it, if it has been edited since, is valid, and has no secrets. */
+    public static Optional<String> fileBeforeEdits(Scenario scenario) {
+        return scenario.document()
+                .beforeEdits()
+                .flatMap(ScenarioDocument::compileIfValid)
+                .filter(written -> ScenarioSecrets.masked(written).equals(written))
+                .map(written -> written.document().text());
+    }
+
     /** Returns the scenario's document with the values that it took from its place, so that any file can hold it. */
     public static ScenarioDocument portable(Scenario scenario) {
         ScenarioDocument named = scenario.document().with("name", scenario.name());

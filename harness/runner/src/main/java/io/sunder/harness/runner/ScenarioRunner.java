@@ -153,6 +153,8 @@ public final class ScenarioRunner {
 
     private void saveScenario(RunDirectory directory) {
         Seal.ofThisUser().write(directory.scenario(), ScenarioWriter.file(written.scenario()));
+        ScenarioWriter.fileBeforeEdits(written.scenario())
+                .ifPresent(text -> RunDirectory.write(directory.written(), text));
     }
 
     RunContext context(RunDirectory directory) {

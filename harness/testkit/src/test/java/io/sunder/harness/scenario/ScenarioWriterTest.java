@@ -1,6 +1,7 @@
 package io.sunder.harness.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.Condition;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -135,6 +137,22 @@ class ScenarioWriterTest {
 
         assertEquals(scenario, ScenarioFile.parse("scenario.yaml", saved), saved);
         assertEquals(comments(text), comments(saved));
+    }
+
+    @Test
+    void theFileBeforeItsEditsIsKeptUnlessItHasASecret() {
+        String text = "# Mine.\nname: s\nbrokers: 4 # sasl.password=hunter2\n";
+        ScenarioDocument file = ScenarioDocument.parse("s.yaml", text);
+        ScenarioDocument secret = ScenarioDocument.parse("s.yaml", text + "properties: {ssl.key.password: hunter2}");
+
+        String kept = ScenarioWriter.fileBeforeEdits(file.with("brokers", 5).compile())
+                .orElseThrow();
+
+        assertTrue(kept.startsWith("# Mine.\nname: s\nbrokers: 4 # ") && !kept.contains("hunter2"), kept);
+        assertEquals(Optional.empty(), ScenarioWriter.fileBeforeEdits(file.compile()));
+        assertEquals(
+                Optional.empty(),
+                ScenarioWriter.fileBeforeEdits(secret.without("properties").compile()));
     }
 
     private static List<String> comments(String text) {

@@ -1,6 +1,5 @@
 package io.sunder.harness.campaign.shrink;
 
-import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.yaml.YamlLayout;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.scenario.Racks;
@@ -13,7 +12,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -166,23 +164,14 @@ final class ScenarioParts {
                         file.at("nodes").stream().flatMap(names -> names.children().stream()))
                 .toList()) {
             ScenarioDocument smaller = edited.without(ScenarioDocument.pathOf(value));
-            edited = compiled(smaller).isPresent() ? smaller : edited;
+            edited = smaller.compileIfValid().isPresent() ? smaller : edited;
         }
         return edited;
     }
 
-    /** Returns the scenario of a document, or empty if that is invalid. */
-    static Optional<Scenario> compiled(ScenarioDocument document) {
-        try {
-            return Optional.of(document.compile());
-        } catch (ScenarioException e) {
-            return Optional.empty();
-        }
-    }
-
     /** Replaces each role {@code rack(NAME)} with the ids of the brokers in that rack. */
     private static ScenarioDocument withBrokersForRacks(ScenarioDocument original) {
-        List<String> racks = compiled(original).map(Racks::of).orElse(List.of());
+        List<String> racks = original.compileIfValid().map(Racks::of).orElse(List.of());
         ScenarioDocument edited = original;
         // The last comes first, because a role in a list may become several items.
         for (YamlValue role : original.scalars(FAULTS, "nodes").reversed()) {

@@ -271,7 +271,8 @@ public final class Shrinker {
     /** Returns a candidate with the seed of the smallest scenario, or empty if it is invalid. */
     Optional<Scenario> compile(ScenarioDocument candidate) {
         long seed = smallest().seed();
-        return ScenarioParts.compiled(candidate)
+        return candidate
+                .compileIfValid()
                 .map(valid -> valid.seed() == seed
                         ? valid
                         : candidate.with("seed", seed).compile());

@@ -53,7 +53,7 @@ final class TimeReductions {
                         && times.start(fault).compareTo(limit) >= 0)
                 .mapToObj(parts.faults()::get)
                 .toList());
-        return ScenarioParts.compiled(early).map(valid -> limited(valid, limit)).orElse(early);
+        return early.compileIfValid().map(valid -> limited(valid, limit)).orElse(early);
     }
 
     private static ScenarioDocument limited(Scenario scenario, Duration limit) {

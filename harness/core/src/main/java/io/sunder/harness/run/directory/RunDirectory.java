@@ -289,6 +289,11 @@ public final class RunDirectory {
         return path.resolve("scenario.yaml");
     }
 
+    /** Returns the path of the user's file, without the options of the run. */
+    public Path written() {
+        return path.resolve("written.yaml");
+    }
+
     /** Returns the path of the faults as they were injected, with resolved targets. */
     public Path schedule() {
         return path.resolve("schedule.yaml");
