@@ -2,6 +2,7 @@ package io.sunder.extension.assess;
 
 import io.sunder.extension.assess.input.Configuration.Property;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
@@ -17,13 +18,14 @@ final class AimedClients {
     private AimedClients() {}
 
     /**
-     * Returns a copy of a scenario with the topics and the workload of the trial's failure. Each of these topics is
+     * Returns a scenario's document with the topics and the workload of the trial's failure. Each of these topics is
      * modelled on the user's topic, and the last one also has its name. The workload gets the user's client settings.
+     * The document is invalid if they conflict with the rest of the scenario.
      */
-    static Scenario add(Trial trial, Scenario scenario) {
+    static ScenarioDocument add(Trial trial, Scenario scenario) {
         Scenario written = trial.failure().written();
         if (written.workload().kind().coordinatorTopics().isEmpty()) {
-            return scenario;
+            return scenario.document();
         }
         TopicSpec subject = trial.topic();
         List<TopicSpec> topics = new ArrayList<>();
@@ -36,10 +38,7 @@ final class AimedClients {
                     List.of(),
                     subject.config()));
         }
-        return scenario.inFull()
-                .withTopics(topics)
-                .withWorkload(workload(trial, scenario.workload()))
-                .compile();
+        return scenario.inFull().withTopics(topics).withWorkload(workload(trial, scenario.workload()));
     }
 
     private static WorkloadSettings workload(Trial trial, WorkloadSettings users) {

@@ -9,7 +9,6 @@ import io.sunder.harness.broker.InheritedSetting;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
-import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.PossibleEffects.Trait;
 import io.sunder.harness.fault.Selector;
@@ -59,6 +58,9 @@ final class FailureScenario {
     private final Timeouts timeouts;
     private final Scenario base;
 
+    /** The invalid scenario, if the failure's own clients conflict with the configuration. */
+    private final Optional<ScenarioDocument> conflict;
+
     /** The topic with its replicas. The roles of the failure refer to its first partition. */
     private final TopicSpec subject;
 
@@ -69,8 +71,11 @@ final class FailureScenario {
         this.simulated = simulated;
         this.timeouts = failure.standard() ? Timeouts.of(new Settings(configuration.scenario())) : Timeouts.DEFAULT;
         Scenario cluster = separatesControllers() ? separated(configuration.scenario()) : configuration.scenario();
+        ScenarioDocument aimed = failure.aim().isPresent() ? AimedClients.add(trial, cluster) : cluster.document();
+        Optional<Scenario> valid = aimed.compileIfValid();
+        this.conflict = valid.isPresent() ? Optional.empty() : Optional.of(aimed);
         this.base = Placement.assign(
-                failure.aim().isPresent() ? AimedClients.add(trial, cluster) : cluster,
+                valid.orElse(cluster),
                 trial.zone().map(new ZoneLayout(configuration)::brokersIn).orElse(List.of()));
         this.subject = base.topics().getLast();
     }
@@ -109,7 +114,8 @@ final class FailureScenario {
             return Optional.of("no partition has a follower");
         } else if (failure.failsZone() && trial.zone().isEmpty()) {
             return Optional.of("neither the files nor --zones spread the nodes over zones");
-        } else if (base.workload().kind().coordinatorTopics().isEmpty()
+        } else if (conflict.isEmpty()
+                && base.workload().kind().coordinatorTopics().isEmpty()
                 && needed.stream().anyMatch(Selector.ByCoordinator.class::isInstance)) {
             return Optional.of("the workload has no consumer group");
         } else if (base.cluster().brokers() == 1
@@ -250,7 +256,8 @@ final class FailureScenario {
                 .flatMap(this::onStorage)
                 .map(spec -> afterFirstCommit(spec, time).withoutSecrets())
                 .toList();
-        ScenarioDocument file = base.inFull().withFaults(faults, time).adding(UncheckedSettings.KEY, unchecked());
+        ScenarioDocument file = conflict.orElseGet(() -> base.inFull().withFaults(faults, time))
+                .adding(UncheckedSettings.KEY, unchecked());
         ScenarioDocument ending = written.limits()
                 .afterLastHeal()
                 .map(end -> file.with("after-last-heal", end))
@@ -264,12 +271,9 @@ final class FailureScenario {
                                 .name() + "-0",
                 subject.name() + "-0");
         ScenarioDocument complete = change.apply(ending).renamingPartitions(moved);
-        String about = "# " + written.about().replaceAll("\\s+", " ") + "\n";
-        try {
-            return about + ScenarioWriter.text(complete.compile());
-        } catch (ScenarioException e) {
-            return about + complete.text(); // whoever runs it reports the error, with its position in the file
-        }
+        // Whoever runs an invalid file reports the error, with its position.
+        return "# " + written.about().replaceAll("\\s+", " ") + "\n"
+                + complete.compileIfValid().map(ScenarioWriter::text).orElseGet(complete::text);
     }
 
     /**

@@ -166,6 +166,21 @@ class FailureScenarioTest {
                 .anyMatch(scenario -> scenario.workload().kind().name().equals("txn"));
     }
 
+    /** The assessment reports such a row as one that cannot be run, and so as unknown. */
+    @Test
+    void clientsThatConflictWithTheConfigurationMakeOnlyTheFileOfTheirFailureInvalid() {
+        Configuration users = Trials.configuration("topics: [{name: sunder-input}]", Property.TRANSACTIONS);
+
+        var scenario = new FailureScenario(
+                Trials.all("transaction-coordinator-crash", users).getFirst(), true);
+        String text = scenario.text("s", 1);
+
+        assertThat(scenario.whyNotApplicable()).isEmpty();
+        assertThatThrownBy(() -> ScenarioFile.parse("s", text))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("sunder-input");
+    }
+
     @Test
     void theStaleReplicaIsTheLastOneAndTheQuorumOutlastsTheOthers() {
         String cluster = "brokers: 4, controllers: 3, properties: {process.roles: 'broker,controller'},"
