@@ -101,29 +101,33 @@ final class SendsAndReads {
     }
 
     private void op(int at, GeneratedEvent.Records event, MicroOp op) {
-        if (op instanceof MicroOp.Send send) {
-            String name = send.partition() + '/' + send.value();
-            boolean invocation = event.type() == EventType.INVOKE;
-            sends.put(
-                    name,
-                    new Send(
-                            send.partition(),
-                            send.value(),
-                            event.process(),
-                            event.kind(),
-                            invocation
-                                    ? at
-                                    : Objects.requireNonNull(sends.get(name)).invoked(),
-                            invocation ? NONE : at,
-                            invocation ? EventType.INFO : event.type(),
-                            send.offset()));
-        } else if (op instanceof MicroOp.Poll poll) {
-            poll.records().forEach((partition, all) -> {
-                for (int i = 0; i < all.size(); i++) {
-                    MicroOp.Polled found = all.get(i);
-                    reads.add(new Read(partition, found.offset(), found.value(), event.process(), at, i, all.size()));
-                }
-            });
+        switch (op) {
+            case MicroOp.Send send -> {
+                String name = send.partition() + '/' + send.value();
+                boolean invocation = event.type() == EventType.INVOKE;
+                sends.put(
+                        name,
+                        new Send(
+                                send.partition(),
+                                send.value(),
+                                event.process(),
+                                event.kind(),
+                                invocation
+                                        ? at
+                                        : Objects.requireNonNull(sends.get(name))
+                                                .invoked(),
+                                invocation ? NONE : at,
+                                invocation ? EventType.INFO : event.type(),
+                                send.offset()));
+            }
+            case MicroOp.Poll poll ->
+                poll.records().forEach((partition, all) -> {
+                    for (int i = 0; i < all.size(); i++) {
+                        MicroOp.Polled found = all.get(i);
+                        reads.add(
+                                new Read(partition, found.offset(), found.value(), event.process(), at, i, all.size()));
+                    }
+                });
         }
     }
 

@@ -54,17 +54,22 @@ public record Schedule(List<NamedSelector> nodes, List<ScheduleEntry> entries) {
         }
         List<ScheduleEntry> kept = new ArrayList<>();
         for (ScheduleEntry entry : entries) {
-            if (entry instanceof FaultSpec fault) {
-                Optional.ofNullable(unplaced.remove(fault.id())).ifPresent(kept::add);
-            } else if (entry instanceof ScheduleEntry.Heal heal) {
-                List<String> ids = heal.faults().stream()
-                        .filter(id -> !removed.contains(id))
-                        .toList();
-                if (!ids.isEmpty()) {
-                    kept.add(new ScheduleEntry.Heal(ids));
+            switch (entry) {
+                case FaultSpec fault ->
+                    Optional.ofNullable(unplaced.remove(fault.id())).ifPresent(kept::add);
+                case ScheduleEntry.Heal heal -> {
+                    List<String> ids = heal.faults().stream()
+                            .filter(id -> !removed.contains(id))
+                            .toList();
+                    if (!ids.isEmpty()) {
+                        kept.add(new ScheduleEntry.Heal(ids));
+                    }
                 }
-            } else if (entry.awaitedFault().filter(removed::contains).isEmpty()) {
-                kept.add(entry);
+                case ScheduleEntry.Wait _, ScheduleEntry.Sleep _ -> {
+                    if (entry.awaitedFault().filter(removed::contains).isEmpty()) {
+                        kept.add(entry);
+                    }
+                }
             }
         }
         kept.addAll(unplaced.values());

@@ -8,6 +8,7 @@ import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.GroupApi;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MessageDelivery;
+import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.ProduceApi;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceGap;
@@ -104,23 +105,28 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
     /** Ignores all entries after a gap in the traffic of an instance, because a missing message then proves nothing. */
     @Override
     public void accept(TraceEntry entry) {
-        if (entry instanceof TraceGap gap) {
-            boolean ofInstance = InstanceNames.number(gap.from()).isPresent()
-                    || InstanceNames.number(gap.to()).isPresent();
-            hasGap |= ofInstance;
-            if (ofInstance && gap.losesEvidence() && firstLoss.isEmpty()) {
-                firstLoss = Optional.of(gap);
+        switch (entry) {
+            case TraceGap gap -> {
+                boolean ofInstance = InstanceNames.number(gap.from()).isPresent()
+                        || InstanceNames.number(gap.to()).isPresent();
+                hasGap |= ofInstance;
+                if (ofInstance && gap.losesEvidence() && firstLoss.isEmpty()) {
+                    firstLoss = Optional.of(gap);
+                }
             }
-        } else if (entry instanceof MessageDelivery delivery) {
-            Optional.ofNullable(held.remove(delivery.message()))
-                    .filter(exchange -> delivery.delivered())
-                    .ifPresent(exchange -> exchange.onDelivered(delivery.message()));
-        } else if (entry instanceof TraceMessage message && !hasGap) {
-            InstanceNames.number(message.from())
-                    .ifPresent(instance ->
-                            onRequest(new Exchange(message, timeline.incarnation(instance, message.timeNanos()))));
-            Optional.ofNullable(awaitingResponse.remove(message.request()))
-                    .ifPresent(exchange -> onResponse(exchange, message));
+            case MessageDelivery delivery ->
+                Optional.ofNullable(held.remove(delivery.message()))
+                        .filter(exchange -> delivery.delivered())
+                        .ifPresent(exchange -> exchange.onDelivered(delivery.message()));
+            case TraceMessage message
+            when !hasGap -> {
+                InstanceNames.number(message.from())
+                        .ifPresent(instance ->
+                                onRequest(new Exchange(message, timeline.incarnation(instance, message.timeNanos()))));
+                Optional.ofNullable(awaitingResponse.remove(message.request()))
+                        .ifPresent(exchange -> onResponse(exchange, message));
+            }
+            case TraceMessage _, MetadataChange _ -> {}
         }
     }
 
