@@ -39,6 +39,7 @@ import io.sunder.histories.check.finding.DumpCoverage;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.finding.UsedSettings;
+import io.sunder.histories.check.follower.FollowerCheck;
 import io.sunder.histories.check.impact.LatencyLimits;
 import io.sunder.histories.check.impact.OfferedLoad;
 import io.sunder.histories.check.impact.PartitionImpacts;
@@ -258,10 +259,12 @@ final class Checkers {
                 history, trace, CheckResult.merge(partitions.values()).limited(maxExamples));
         Report report = new Report(history, maxExamples, filter);
         InvariantCheck invariants = new InvariantCheck(history, trace);
+        FollowerCheck followers = new FollowerCheck(history, trace);
         WitnessCheck witness = new WitnessCheck(run);
         OF_THE_RUN.forEach(entry -> entry.run(run, "", report));
         entry("the witness of the workload", witness::check, Guarantee.values()).run(run, "", report);
         entry("replication invariants", invariants::check, REPLICATION).run(run, "", report);
+        entry("followers", followers::check, AVAILABILITY).run(run, "", report);
         // The operations in an application's history are Sunder's own: its input, and its queries.
         boolean application = hasApplication(history);
         if (!application) {

@@ -18,6 +18,7 @@ import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Finding;
+import io.sunder.histories.verdict.Followers;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -186,7 +187,8 @@ public final class HistoryCheck {
                 result.clients(),
                 result.application(),
                 result.witness(),
-                result.riskySettings());
+                result.riskySettings(),
+                result.followers().orElse(Followers.NONE));
     }
 
     /** Returns the warnings that the run has stored as texts. */

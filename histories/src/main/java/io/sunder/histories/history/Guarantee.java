@@ -14,7 +14,7 @@ public enum Guarantee {
     ATOMICITY("a transaction is visible completely and only after its commit, and a failed send is not visible"),
     PROCESSING("a group continues at its committed offsets, and an application has a result for each input"),
     REPLICATION("brokers and controllers follow the replication protocol, and their replicas agree"),
-    AVAILABILITY("nodes keep running, and clients are served within the scenario's limit and after the last heal");
+    AVAILABILITY("nodes keep running, clients are served after the last heal, and the scenario's limits hold");
 
     private final String description;
 

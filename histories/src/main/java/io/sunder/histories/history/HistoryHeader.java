@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -55,6 +56,9 @@ public record HistoryHeader(
             "max-stall-ms",
             "max-unavailable-ms",
             "max-send-ms",
+            "max-follower-lag-ms",
+            "max-out-of-isr-ms",
+            "max-catch-up-ms",
             "load",
             "witness",
             "cleaned");
@@ -210,6 +214,12 @@ public record HistoryHeader(
                 .sendMs()
                 .forEach((percentile, limit) ->
                         expect.withObjectProperty("max-send-ms").put(percentile.json(), limit));
+        expectations
+                .progress()
+                .followersMs()
+                .forEach((limit, byNode) -> new TreeMap<>(byNode)
+                        .forEach((name, ms) ->
+                                expect.withObjectProperty(limit.key() + "-ms").put(name, ms)));
         expectations.load().ifPresent(load -> expect.set("load", StrictJson.MAPPER.valueToTree(load)));
         expectations.witness().ifPresent(witness -> expect.put("witness", witness.json()));
         expectations
@@ -298,7 +308,10 @@ public record HistoryHeader(
                 StrictJson.field(expect, "sends", Boolean.class).orElse(true),
                 StrictJson.field(node, "slice", ObjectNode.class).isEmpty(),
                 new ProgressLimits(
-                        limit(expect, "max-stall-ms"), limit(expect, "max-unavailable-ms"), sendLimits(expect)),
+                        limit(expect, "max-stall-ms"),
+                        limit(expect, "max-unavailable-ms"),
+                        sendLimits(expect),
+                        followerLimits(expect)),
                 StrictJson.field(expect, "end", Boolean.class).orElse(false),
                 StrictJson.field(expect, "load", Load.class),
                 StrictJson.field(expect, "witness", WorkloadWitness.class),
@@ -311,6 +324,19 @@ public record HistoryHeader(
         for (String name : all.propertyNames()) {
             Percentile percentile = StrictJson.read(all.stringNode(name), "each key of max-send-ms", Percentile.class);
             limit(all, name).ifPresent(ms -> limits.put(percentile, ms));
+        }
+        return limits;
+    }
+
+    private static Map<FollowerLimit, Map<String, Long>> followerLimits(JsonNode expect) {
+        Map<FollowerLimit, Map<String, Long>> limits = new EnumMap<>(FollowerLimit.class);
+        for (FollowerLimit limit : FollowerLimit.values()) {
+            ObjectNode byNode = StrictJson.object(expect, limit.key() + "-ms");
+            for (String name : byNode.propertyNames()) {
+                limit(byNode, name)
+                        .ifPresent(ms -> limits.computeIfAbsent(limit, _ -> new TreeMap<>())
+                                .put(name, ms));
+            }
         }
         return limits;
     }

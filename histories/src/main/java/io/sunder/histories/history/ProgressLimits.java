@@ -14,10 +14,16 @@ import java.util.concurrent.TimeUnit;
  * @param unavailableMs the longest time that a partition may go without an acknowledgement while sends are attempted,
  *     and that a consumer may wait for an acknowledged record, even during a fault; if empty, there is no limit
  * @param sendMs the highest latency of sends at some percentiles, during each fault and without faults
+ * @param followersMs the limits on followers, by a broker's id, a name of the scenario or {@link FollowerLimit#ALL}
  */
-public record ProgressLimits(OptionalLong stallMs, OptionalLong unavailableMs, Map<Percentile, Long> sendMs) {
+public record ProgressLimits(
+        OptionalLong stallMs,
+        OptionalLong unavailableMs,
+        Map<Percentile, Long> sendMs,
+        Map<FollowerLimit, Map<String, Long>> followersMs) {
     /** The limits of a header that sets none. */
-    public static final ProgressLimits NONE = new ProgressLimits(OptionalLong.empty(), OptionalLong.empty(), Map.of());
+    public static final ProgressLimits NONE =
+            new ProgressLimits(OptionalLong.empty(), OptionalLong.empty(), Map.of(), Map.of());
 
     /**
      * Kafka's default {@code delivery.timeout.ms}. It exceeds the default {@code session.timeout.ms}, and the default
@@ -27,6 +33,7 @@ public record ProgressLimits(OptionalLong stallMs, OptionalLong unavailableMs, M
 
     public ProgressLimits {
         sendMs = Collections.unmodifiableMap(new TreeMap<>(sendMs));
+        followersMs = Collections.unmodifiableMap(new TreeMap<>(followersMs));
     }
 
     /** Returns the longest stall that the settings explain, in nanoseconds. */

@@ -241,6 +241,18 @@ public enum AnomalyKind implements AnomalySelector {
             "a transaction that has ended still holds back the last stable offset"),
     UNAVAILABLE(AVAILABILITY, "unavailable", "a partition was unavailable for longer than the scenario permits"),
     SLOW_SENDS(AVAILABILITY, "slow-sends", "a percentile of the latency of sends was higher than the scenario permits"),
+    FOLLOWER_LAG(
+            AVAILABILITY, Subject.NODE, "follower-lag", "a follower fell further behind than the scenario permits"),
+    OUT_OF_ISR(
+            AVAILABILITY,
+            Subject.NODE,
+            "out-of-isr",
+            "a follower was outside the ISR for longer than the scenario permits"),
+    SLOW_CATCH_UP(
+            AVAILABILITY,
+            Subject.NODE,
+            "slow-catch-up",
+            "a follower took longer to catch up after a heal than the scenario permits"),
     UNSEEN(DURABILITY, "unseen", "an acknowledged record was never consumed, and no consumer read past it"),
     LEGAL_LOSS(DURABILITY, "legal-loss", "an acknowledged record was lost in a way that the contract allows"),
     REDELIVERY(NO_DUPLICATES, "redelivery", "a record was redelivered in a way that the contract allows");

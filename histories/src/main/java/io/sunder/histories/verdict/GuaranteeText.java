@@ -82,7 +82,7 @@ public final class GuaranteeText {
             case NODE_EXIT -> String.join(", ", found.byPartition().keySet()) + " exited" + times;
             case FATAL_ERROR -> String.join(", ", found.byPartition().keySet()) + " failed with a fatal error";
             case NO_PROGRESS -> "a client or a partition stalled"; // its cause names it
-            case UNAVAILABLE, SLOW_SENDS ->
+            case UNAVAILABLE, SLOW_SENDS, FOLLOWER_LAG, OUT_OF_ISR, SLOW_CATCH_UP ->
                 found.examples().get(0).explanation() + (count == 1 ? "" : " (and " + (count - 1) + " more)");
             default -> found.kind().description() + (count == 1 ? "" : " (" + times.strip() + ")");
         };

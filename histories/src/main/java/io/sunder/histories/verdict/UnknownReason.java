@@ -128,6 +128,8 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
          * A guarantee is written in the requirements, but the run has no evidence on which all of it could be checked.
          */
         REQUIREMENT_NOT_CHECKED(Category.MISSING_EVIDENCE),
+        /** The evidence does not show whether a follower stayed within a limit of the scenario. */
+        LIMIT_NOT_MEASURED(Category.MISSING_EVIDENCE, AVAILABILITY),
         /** The history does not record the heal of a fault. */
         FAULT_NOT_HEALED(Category.HARNESS),
         /** Injecting or healing a fault failed. */

@@ -45,6 +45,7 @@ import java.util.OptionalLong;
  * @param application the work of the application under test; empty if the run has none
  * @param witness how often the workload exercised what it is about; empty if it names nothing, or evidence is missing
  * @param riskySettings the settings of the user's own clients that can lose or duplicate records
+ * @param followers how the followers fared
  */
 public record Verdict(
         Outcome outcome,
@@ -68,7 +69,8 @@ public record Verdict(
         Optional<ClientCoverage> clients,
         Optional<ApplicationSummary> application,
         Optional<WitnessCount> witness,
-        List<RiskySetting> riskySettings) {
+        List<RiskySetting> riskySettings,
+        Followers followers) {
     /** The overall result. {@code INVALID} takes precedence over {@code UNKNOWN}, and that over {@code VALID}. */
     public enum Outcome {
         /** The history has enough evidence, and no guarantee was violated. */

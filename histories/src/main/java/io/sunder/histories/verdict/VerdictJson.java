@@ -4,6 +4,7 @@ import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.ProvenanceJson;
 import io.sunder.histories.history.RequirementsJson;
+import io.sunder.histories.history.StrictJson;
 import io.sunder.histories.verdict.FaultImpact.Downtime;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.RecordValue;
@@ -100,6 +101,9 @@ public final class VerdictJson {
                 .forEach(row -> impact(node.putObject("without-faults"), row, verdict));
         ObjectNode availability = node.putObject("availability");
         verdict.availability().forEach((key, value) -> availability(availability.putObject(key), value));
+        if (!verdict.followers().equals(Followers.NONE)) {
+            node.set("followers", StrictJson.MAPPER.valueToTree(verdict.followers()));
+        }
         verdict.witness()
                 .ifPresent(
                         found -> node.putObject("witness").put(found.witness().json(), found.count()));

@@ -106,6 +106,7 @@ public final class VerdictText {
         rendering.unknown(verdict.unknownMessages());
         rendering.faults(verdict.faults());
         rendering.impacts(verdict);
+        rendering.followers(verdict.followers());
         rendering.availability(verdict);
         verdict.witness().ifPresent(found -> rendering.line("Workload: " + found.describe()));
         CleanupText.lines(verdict).forEach(line -> rendering.line("Cleanup: " + line));
@@ -266,6 +267,13 @@ public final class VerdictText {
         if (!verdict.impacts().isEmpty() && !verdict.faults().isEmpty()) {
             line("Cost of the faults" + (verdict.isSimulated() ? " (" + FaultImpact.SIMULATED + ")" : ""));
             ImpactText.lines(verdict.impacts()).forEach(row -> line("  " + Printable.line(row)));
+        }
+    }
+
+    private void followers(Followers followers) {
+        if (!followers.brokers().isEmpty()) {
+            line("Followers");
+            FollowerText.full(followers).forEach(row -> line("  " + row));
         }
     }
 

@@ -3,6 +3,7 @@ package io.sunder.histories.notation;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The smallest history of each anomaly, to be checked under each contract: the rows and columns of the table in
@@ -24,6 +25,11 @@ public final class ContractHistories {
     private static final String COMMIT_NOW = "commit[NEXT]";
 
     private record Column(String header, String change) {}
+
+    private static final Map<String, String> FOLLOWER_LIMITS = new TreeMap<>(Map.of(
+            "`follower-lag`", "max-follower-lag-ms={'5':1000} ",
+            "`out-of-isr`", "max-out-of-isr-ms={'5':1000} ",
+            "`slow-catch-up`", "max-catch-up-ms={'5':1000} "));
 
     private static final Map<String, Column> COLUMNS = columnsInOrder();
     private static final Map<String, String> ROWS = rowsInOrder();
@@ -154,6 +160,22 @@ public final class ContractHistories {
                 1: ok 1
                 2: read a 0=9 1=10
                 """);
+        String cutOff = """
+                1: send a 9 @ 0
+                CHANGE
+                controller: c 4 epoch=0 isr=4,5
+                observer: c 4 leo=1 hw=0 epoch=0
+                nemesis: cut f9 begin 5>4
+                nemesis: cut f9 witness cut
+                controller: c 4 epoch=0 isr=4
+                nemesis: cut f9 end 5>4
+                @9s
+                observer: c 5 leo=0 hw=0 epoch=0
+                observer: c 5 leo=1 hw=0 epoch=0
+                controller: c 4 epoch=0 isr=4,5
+                2: read a 0=9
+                """;
+        FOLLOWER_LIMITS.keySet().forEach(row -> rows.put(row, cutOff));
         rows.put("`unavailable`", """
                 1: send a 9 @ 0
                 CHANGE
@@ -529,6 +551,7 @@ public final class ContractHistories {
         Column under = COLUMNS.get(column);
         String limit = row.equals("`unavailable`") ? "max-unavailable-ms=60000 " : "";
         limit += row.equals("`slow-sends`") ? "max-send-ms={'p99':1000} " : "";
+        limit += FOLLOWER_LIMITS.getOrDefault(row, "");
         String application = row.endsWith("-result`") || row.startsWith("`application")
                 ? "app.reads=a app.writes=b app.order=per-key "
                 : "";

@@ -137,7 +137,8 @@ public final class HistoryText {
                 expect = ",\"expect\":{\"min-acknowledged\":" + parts[1] + "}";
             } else if (parts[0].equals("max-unavailable-ms") || parts[0].equals("max-stall-ms")) {
                 expect = ",\"expect\":{\"final-read\":false,\"" + parts[0] + "\":" + parts[1] + "}";
-            } else if (List.of("max-send-ms", "load", "cleaned").contains(parts[0])) {
+            } else if ((parts[0].startsWith("max-") && parts[1].startsWith("{"))
+                    || List.of("load", "cleaned").contains(parts[0])) {
                 String others = expect.isEmpty() ? ",\"expect\":{\"final-read\":false" : expect.replaceFirst("}$", "");
                 expect = others + ",\"" + parts[0] + "\":" + parts[1].replace('\'', '"') + "}";
             } else if (parts[0].equals("sends")) {

@@ -35,7 +35,8 @@ class TopicContractsTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            List.of());
+            List.of(),
+            Followers.NONE);
 
     @Test
     void aPartitionHasTheContractOfItsTopic() {

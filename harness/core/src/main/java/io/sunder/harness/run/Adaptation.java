@@ -11,6 +11,7 @@ import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.ScenarioDocument;
+import io.sunder.histories.history.FollowerLimit;
 import io.sunder.histories.history.WorkloadWitness;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -71,12 +72,20 @@ public final class Adaptation {
 
     /** The faults may still name nodes that have been removed. */
     private static Scenario withoutFaults(ScenarioDocument document) {
-        return document.without("faults").without("nodes").compile();
+        return withoutNames(document).compile();
+    }
+
+    private static ScenarioDocument withoutNames(ScenarioDocument document) {
+        ScenarioDocument edited = document.without("faults").without("nodes");
+        for (FollowerLimit limit : FollowerLimit.values()) {
+            edited = edited.without(limit.key());
+        }
+        return edited;
     }
 
     /** The faults that use such a name are omitted too. A name can refer only to those before it. */
     private static ScenarioDocument withoutNamesOfRemovedNodes(ScenarioDocument document, List<NamedSelector> names) {
-        ScenarioDocument kept = document.without("faults").without("nodes");
+        ScenarioDocument kept = withoutNames(document);
         ScenarioDocument edited = document;
         for (NamedSelector name : names) {
             String path = "nodes." + name.name();

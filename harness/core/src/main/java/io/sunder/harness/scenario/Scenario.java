@@ -5,6 +5,7 @@ import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.ClusterNames;
+import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Requirement;
 import io.sunder.harness.fault.nemesis.FaultSpec;
@@ -12,6 +13,7 @@ import io.sunder.harness.fault.nemesis.Schedule;
 import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.fault.random.RandomSchedule;
+import io.sunder.histories.history.FollowerLimit;
 import io.sunder.histories.history.Percentile;
 import io.sunder.histories.history.Requirements;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -113,6 +115,7 @@ public record Scenario(
      * @param unavailable the minimum gap between a partition's acknowledgements that is reported as unavailability
      * @param maxUnavailable the gap above which the run fails, if there is such a limit
      * @param maxSendLatency the latencies of sends above which the run fails
+     * @param followers the limits on followers, by a broker's id, a name of the scenario or {@link FollowerLimit#ALL}
      * @param traceMb the compressed size in MiB at which the protocol trace ends; with 0, none is recorded
      * @param allowMissingEvidence whether the run can be valid although evidence is missing
      * @param unchecked the settings that need not have an effect for the run to be valid
@@ -125,6 +128,7 @@ public record Scenario(
             Duration unavailable,
             Optional<Duration> maxUnavailable,
             Map<Percentile, Duration> maxSendLatency,
+            Map<FollowerLimit, Map<String, Duration>> followers,
             int traceMb,
             boolean allowMissingEvidence,
             UncheckedSettings unchecked) {
@@ -133,6 +137,11 @@ public record Scenario(
 
         /** The {@code traceMb} of a trace that only the free disk limits. */
         public static final int UNLIMITED_TRACE = Integer.MAX_VALUE;
+
+        /** Returns whether a limit on followers refers to a name of the scenario's {@code nodes}. */
+        public boolean refersTo(NamedSelector name) {
+            return followers.values().stream().anyMatch(byNode -> byNode.containsKey(name.name()));
+        }
     }
 
     /** Returns whether a run needs a runtime for its nodes, as it does unless the target is an existing cluster. */

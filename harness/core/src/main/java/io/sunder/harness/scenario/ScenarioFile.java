@@ -141,7 +141,8 @@ public final class ScenarioFile {
         errors.throwAny();
         NamedTarget target = new NamedTarget(target(file.required("target")));
         Schedule schedule = entries.orElse(new Schedule(names.named(), List.of()));
-        Limits limits = limits(file, cluster.defaults(), endsWithSteps ? Optional.of(schedule) : Optional.empty());
+        Limits limits =
+                limits(file, names, cluster.defaults(), endsWithSteps ? Optional.of(schedule) : Optional.empty());
         return new Scenario(
                 name.orElseThrow(),
                 file.text("about", "").strip(),
@@ -266,7 +267,7 @@ public final class ScenarioFile {
     }
 
     /** Reads the limits. If steps end the workload, the time limit is their upper bound. */
-    private static Limits limits(Entries file, Defaults defaults, Optional<Schedule> endingSteps) {
+    private static Limits limits(Entries file, ClusterNames names, Defaults defaults, Optional<Schedule> endingSteps) {
         Optional<Duration> afterLastHeal =
                 file.find("after-last-heal").map(YamlValue::duration).or(() -> endingSteps.map(_ -> Duration.ZERO));
         return new Limits(
@@ -279,12 +280,13 @@ public final class ScenarioFile {
                 file.duration("unavailable-limit"),
                 file.find("max-unavailable").map(YamlValue::duration),
                 file.find("max-send-latency").map(ScenarioFile::latencies).orElse(Map.of()),
+                FollowerLimitsSyntax.parse(file, names),
                 file.find("trace-limit-mb").isPresent()
                         ? file.integer("trace-limit-mb")
                         : Scenario.Limits.UNLIMITED_TRACE,
                 file.find("allow-missing-evidence").map(YamlValue::bool).orElse(false),
                 new UncheckedSettings(file.find(UncheckedSettings.KEY).stream()
-                        .flatMap(names -> names.list().stream())
+                        .flatMap(patterns -> patterns.list().stream())
                         .map(YamlValue::text)
                         .toList()));
     }

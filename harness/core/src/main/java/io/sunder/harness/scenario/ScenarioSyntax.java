@@ -19,6 +19,7 @@ import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
 import io.sunder.harness.io.yaml.Syntax;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.histories.history.FollowerLimit;
 import io.sunder.histories.history.Percentile;
 import java.util.stream.Stream;
 
@@ -151,6 +152,18 @@ public final class ScenarioSyntax {
                     "max-send-latency",
                     LATENCIES,
                     "Higher percentiles of the latency of sends fail the run, as in {p99: 500ms}."),
+            key(
+                    FollowerLimit.LAG.key(),
+                    FollowerLimitsSyntax.LIMIT,
+                    "A follower that lacks a record for longer fails the run. One duration, or by node, as in {all: 1s, slow: 10s}."),
+            key(
+                    FollowerLimit.OUT_OF_ISR.key(),
+                    FollowerLimitsSyntax.LIMIT,
+                    "A follower that is outside an ISR for longer in total fails the run; with 0s, none may leave. Also by node."),
+            key(
+                    FollowerLimit.CATCH_UP.key(),
+                    FollowerLimitsSyntax.LIMIT,
+                    "A follower that needs longer after a heal to catch up and be in the ISR fails the run. Also by node."),
             key(
                     "trace-limit-mb",
                     ScalarSyntax.integer(0, Integer.MAX_VALUE),

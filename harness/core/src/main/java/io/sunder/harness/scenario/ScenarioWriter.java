@@ -5,6 +5,7 @@ import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.scenario.Scenario.Limits;
+import io.sunder.histories.history.FollowerLimit;
 import io.sunder.histories.history.Percentile;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -172,6 +173,12 @@ public final class ScenarioWriter {
                 limits.maxUnavailable(),
                 "max-send-latency",
                 latencies(limits.maxSendLatency()),
+                FollowerLimit.LAG.key(),
+                followers(limits, FollowerLimit.LAG),
+                FollowerLimit.OUT_OF_ISR.key(),
+                followers(limits, FollowerLimit.OUT_OF_ISR),
+                FollowerLimit.CATCH_UP.key(),
+                followers(limits, FollowerLimit.CATCH_UP),
                 "trace-limit-mb",
                 YamlMapping.unless(Scenario.Limits.UNLIMITED_TRACE, limits.traceMb()),
                 "allow-missing-evidence",
@@ -197,6 +204,11 @@ public final class ScenarioWriter {
     /** Sorts the entries so that equal scenarios are written identically. An empty map is omitted. */
     private static Optional<Map<String, ?>> sorted(Map<String, ?> values) {
         return values.isEmpty() ? Optional.empty() : Optional.of(new TreeMap<>(values));
+    }
+
+    private static Optional<Map<String, ?>> followers(Scenario.Limits limits, FollowerLimit limit) {
+        return sorted(limits.followers().getOrDefault(limit, Map.of()).entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> DurationText.format(each.getValue()))));
     }
 
     private static Optional<Map<String, ?>> latencies(Map<Percentile, Duration> limits) {

@@ -4,19 +4,27 @@ import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.histories.history.FollowerLimit;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.ClientCoverage;
+import io.sunder.histories.verdict.FollowerLimitResult;
+import io.sunder.histories.verdict.FollowerText;
 import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -118,6 +126,44 @@ public final class HistoryAssert {
         return this;
     }
 
+    /**
+     * Verifies that no follower lacked a record of its leader for longer than a limit, as {@code max-follower-lag}
+     * does. Like the next two assertions, it fails if the evidence does not decide that.
+     *
+     * @param brokers the ids of the followers that the limit applies to; none for all
+     */
+    public HistoryAssert hasFollowerLagAtMost(Duration limit, int... brokers) {
+        return keeps(FollowerLimit.LAG, limit, brokers);
+    }
+
+    /** Verifies that no follower was outside an ISR for longer than a limit in total. With zero, none may leave. */
+    public HistoryAssert hasTimeOutOfIsrAtMost(Duration limit, int... brokers) {
+        return keeps(FollowerLimit.OUT_OF_ISR, limit, brokers);
+    }
+
+    /** Verifies that a follower had caught up and was in the ISR within a limit, after each heal of its faults. */
+    public HistoryAssert hasCatchUpAtMost(Duration limit, int... brokers) {
+        return keeps(FollowerLimit.CATCH_UP, limit, brokers);
+    }
+
+    private HistoryAssert keeps(FollowerLimit limit, Duration time, int[] brokers) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("a limit must not be negative, but is " + time);
+        }
+        Map<Integer, Long> byBroker = new HashMap<>();
+        IntStream.of(brokers).forEach(id -> byBroker.put(id, time.toMillis()));
+        Optional<Long> ofAll = byBroker.isEmpty() ? Optional.of(time.toMillis()) : Optional.empty();
+        FollowerLimitResult result = FollowerLimitResult.of(verdict().followers(), limit, ofAll, byBroker, 0);
+        List<Criterion> criteria = new ArrayList<>(List.of(new Criterion.Check(
+                String.join("; ", result.exceeded().values()),
+                result.compared(),
+                result.exceeded().size())));
+        criteria.addAll(
+                0, result.unmeasured().stream().map(Criterion.Untested::new).toList());
+        require(criteria);
+        return this;
+    }
+
     private Verdict verdict() {
         return actual.verdict();
     }
@@ -149,6 +195,7 @@ public final class HistoryAssert {
                 .forEach(result -> lines.add("  " + result.label() + "  " + result.describe()));
         verdict.violations()
                 .forEach(found -> lines.add("  violated: " + found.kind().json() + " " + found.count()));
+        FollowerText.brief(verdict.followers()).forEach(line -> lines.add("followers: " + line));
         verdict.guarantees().settings().describe().ifPresent(text -> lines.add("settings: " + text));
         verdict.warnings().forEach(warning -> lines.add("warning: " + warning));
         lines.add("report: " + RunDirectory.of(actual.directory()).report().toAbsolutePath());

@@ -19,6 +19,7 @@ import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +37,28 @@ class HistoryAssertTest {
         assertThrows(
                 AssertionError.class,
                 () -> assertThat(history("healed-partition")).isInvalid());
+    }
+
+    @Test
+    void aLimitOnFollowersPassesOnlyIfItWasMeasuredAndKept(@TempDir Path directory) throws IOException {
+        String state = """
+                {"index":%d,"time":%d000000000,"process":"observer","type":"info","f":"controller",\
+                "value":{"a":{"leader":1,"epoch":0,"isr":%s}}}
+                """;
+        Path file = Files.writeString(
+                directory.resolve("history.jsonl"),
+                state.formatted(0, 1, "[1,2,3]") + state.formatted(1, 2, "[1,2]") + state.formatted(2, 5, "[1,2,3]"));
+        HistoryAssert followers = assertThat(
+                new History(RunResult.of(RunDirectory.of(directory), HistoryCheck.examine(file)), outcome -> {}));
+
+        followers.hasTimeOutOfIsrAtMost(Duration.ofSeconds(3)).hasTimeOutOfIsrAtMost(Duration.ZERO, 2);
+        String message = assertThrows(
+                        AssertionError.class, () -> followers.hasTimeOutOfIsrAtMost(Duration.ofSeconds(2)))
+                .getMessage();
+        assertTrue(message.contains("broker 3 was outside the ISR for 3.0 s"), message);
+        assertThrows(AssertionError.class, () -> followers.hasTimeOutOfIsrAtMost(Duration.ofHours(1), 1));
+        assertThrows(AssertionError.class, () -> followers.hasFollowerLagAtMost(Duration.ofHours(1)));
+        assertThrows(AssertionError.class, () -> followers.hasCatchUpAtMost(Duration.ofHours(1)));
     }
 
     @Test

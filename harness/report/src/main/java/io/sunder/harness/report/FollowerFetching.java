@@ -1,137 +1,66 @@
 package io.sunder.harness.report;
 
 import io.sunder.harness.report.FollowerStatistics.Buckets;
-import io.sunder.histories.history.PartitionName;
-import io.sunder.histories.trace.FetchApi;
-import io.sunder.histories.trace.ListOffsetsApi;
-import io.sunder.histories.trace.MessageBody;
-import io.sunder.histories.trace.MetadataChange;
-import io.sunder.histories.trace.ProduceApi;
-import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.check.follower.FollowerTracker;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceSummary;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 
-/** Computes each follower's lag, fetch sizes, waits and throttling from the trace, in bounded memory. */
+/** Collects the charts of some partitions' followers, from the same steps that give the figures of the verdict. */
 final class FollowerFetching {
     private final Buckets buckets;
-    private final Map<String, PartitionFollowers> partitions = new LinkedHashMap<>();
-    private int bucket;
+    private final Map<String, SortedMap<Integer, FollowerStatistics>> partitions = new LinkedHashMap<>();
+    private final FollowerTracker tracker;
 
-    /** Creates empty statistics of some partitions, for a run that ends at the given time. */
-    FollowerFetching(List<String> names, long endNanos) {
+    FollowerFetching(HistoryIndex history, List<String> names) {
+        long endNanos = history.times().lastTime();
         buckets = Buckets.until(endNanos);
-        names.forEach(name -> partitions.put(name, new PartitionFollowers(buckets)));
+        names.forEach(name -> partitions.put(name, new TreeMap<>()));
+        // The lag in time grows without any message, so it is also measured at the end of each bucket.
+        List<Long> bucketEnds = LongStream.rangeClosed(1, buckets.count())
+                .mapToObj(count -> Math.min(endNanos, count * buckets.stepNanos() - 1))
+                .toList();
+        tracker = new FollowerTracker(history, names, this::statistics, bucketEnds);
     }
 
-    void changed(MetadataChange change) {
-        advance(change.timeNanos());
-        if (change.state() instanceof MetadataChange.Partition state) {
-            with(state.partition(), followers -> followers.changed(change, state));
-        } else if (change.state() instanceof MetadataChange.DeletedTopic deleted) {
-            partitions.keySet().stream()
-                    .filter(name -> PartitionName.topicOf(name).equals(deleted.topic()))
-                    .forEach(name -> with(name, PartitionFollowers::deleted));
-        }
+    FollowerStatistics statistics(String partition, int broker) {
+        return partitions
+                .computeIfAbsent(partition, _ -> new TreeMap<>())
+                .computeIfAbsent(broker, _ -> new FollowerStatistics(partition, buckets));
     }
 
-    void sent(PairedMessage paired) {
-        TraceMessage message = paired.message();
-        advance(message.timeNanos());
-        if (message.body() instanceof FetchApi.Request request && message.fromNode() >= 0) {
-            forEachShown(request, (followers, position) -> followers.requested(message, position));
-        } else if (message.body() instanceof FetchApi.Response response && message.toNode() >= 0) {
-            paired.requestBody(FetchApi.Request.class).ifPresent(request -> responded(paired, request, response));
-            released(paired);
-        } else {
-            paired.request().ifPresent(request -> served(paired, request.message()));
-        }
+    void accept(TraceEntry entry) {
+        tracker.accept(entry);
     }
 
-    /** Handles a message that its link may have passed on. */
-    void released(PairedMessage paired) {
-        if (paired.hasArrived() && paired.message().toNode() >= 0) {
-            paired.requestBody(FetchApi.Request.class)
-                    .ifPresent(request -> forEachShown(request, (followers, position) -> followers.arrived(paired)));
-        }
-    }
-
-    private void responded(PairedMessage paired, FetchApi.Request request, FetchApi.Response response) {
-        long bytes =
-                response.partitions().stream().mapToLong(FetchApi.Result::bytes).sum();
-        Map<String, FetchApi.Result> results = new HashMap<>();
-        response.partitions().forEach(result -> results.putIfAbsent(result.partition(), result));
-        forEachShown(
-                request,
-                (followers, position) -> followers.responded(
-                        paired,
-                        position,
-                        Optional.ofNullable(results.get(position.partition())),
-                        bytes > 0 && bytes + position.maxBytes() > request.maxBytes()));
-    }
-
-    private void forEachShown(FetchApi.Request request, BiConsumer<PartitionFollowers, FetchApi.Position> action) {
-        partitions.forEach((name, followers) ->
-                request.positions().find(name).ifPresent(position -> action.accept(followers, position)));
-    }
-
-    /** Takes the leader's log end offset from a response to a client. */
-    private void served(PairedMessage paired, TraceMessage request) {
-        for (MessageBody.Part part : paired.message().body().partitions()) {
-            with(
-                    part.partition(),
-                    followers -> followers.served(
-                            request, endOffset(part, paired), paired.message().timeNanos()));
-        }
-    }
-
-    private static long endOffset(MessageBody.Part part, PairedMessage paired) {
-        if (part instanceof ProduceApi.Result result && result.error().equals(MessageBody.NO_ERROR)) {
-            return result.baseOffset() + ArrowLabel.produced(paired, part.partition());
-        } else if (part instanceof FetchApi.Result result) {
-            return result.highWatermark();
-        }
-        return part instanceof ListOffsetsApi.Result result ? result.offset() : -1;
-    }
-
-    /** Measures the lag at the end of each bucket before a time, since the lag in time grows without any message. */
-    private void advance(long timeNanos) {
-        for (; bucket < buckets.of(timeNanos); bucket++) {
-            long endNanos = (bucket + 1) * buckets.stepNanos() - 1;
-            partitions.values().forEach(followers -> followers.sample(endNanos));
-        }
-    }
-
-    private void with(String partition, Consumer<PartitionFollowers> action) {
-        Optional.ofNullable(partitions.get(partition)).ifPresent(action);
-    }
-
-    /** Returns the statistics of the followers of one of the partitions, by node id. */
-    SortedMap<Integer, FollowerStatistics> followers(String partition) {
-        return Optional.ofNullable(partitions.get(partition)).orElseThrow().followers();
+    /** Takes the steps that follow the last entry of the trace. */
+    void finish(TraceSummary summary) {
+        tracker.finish(summary);
     }
 
     /** Returns the data for followers.js, with all times in milliseconds. */
     Map<String, Object> json() {
         List<Map<String, Object>> all = new ArrayList<>();
-        for (String partition : partitions.keySet()) {
-            followers(partition)
-                    .forEach((broker, statistics) -> all.add(Map.of(
-                            "partition",
-                            partition,
-                            "broker",
-                            broker,
-                            "totals",
-                            statistics.totals(),
-                            "series",
-                            statistics.series())));
-        }
+        partitions.forEach((partition, byBroker) -> byBroker.forEach((broker, statistics) -> {
+            if (statistics.hasFollowed()) {
+                all.add(Map.of(
+                        "partition",
+                        partition,
+                        "broker",
+                        broker,
+                        "totals",
+                        statistics.totals(),
+                        "series",
+                        statistics.series()));
+            }
+        }));
         return Map.of("step", buckets.stepNanos() / 1e6, "followers", all);
     }
 }

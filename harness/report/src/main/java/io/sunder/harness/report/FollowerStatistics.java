@@ -2,13 +2,17 @@ package io.sunder.harness.report;
 
 import static io.sunder.harness.report.PartitionLanes.ms;
 
+import io.sunder.histories.check.follower.FetchExchange;
+import io.sunder.histories.check.follower.ReplicaListener;
+import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.verdict.Bottleneck;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongToDoubleFunction;
 
 /** The totals and the time series of one follower of one partition. */
-final class FollowerStatistics {
+final class FollowerStatistics implements ReplicaListener {
     /** Divides a run into {@code count} periods of {@code stepNanos}, from time 0. */
     record Buckets(long stepNanos, int count) {
         private static final int MAX_COUNT = 500;
@@ -24,20 +28,12 @@ final class FollowerStatistics {
         }
     }
 
-    /** The signs of throttling. A replication quota does not set the throttle time of a response. */
-    enum Throttle {
-        /** The leader returned no records although it had committed records that the follower lacked. */
-        WITHHELD,
-        /** The follower did not fetch although it knew that it lacked committed records. */
-        PAUSED,
-        /** The response had a throttle time. */
-        REPORTED
-    }
-
     /**
      * The totals. Sizes count the responses with records, and waits the responses that the trace does not fold.
      *
      * @param empty the responses without records, error or diverging epoch
+     * @param throttledMs the time for which a replication throttle kept the follower behind
+     * @param reportedMs the throttle times in the responses, which a replication throttle does not set
      */
     record Totals(
             long fetches,
@@ -50,8 +46,7 @@ final class FollowerStatistics {
             long maxBytes,
             double meanWaitMs,
             double maxWaitMs,
-            double withheldMs,
-            double pausedMs,
+            double throttledMs,
             double reportedMs) {}
 
     /** The maximum in each bucket, or -1, and the total of the values. */
@@ -86,19 +81,21 @@ final class FollowerStatistics {
         }
     }
 
+    private final String partition;
     private final Buckets buckets;
     private final Maxima lag;
     private final Maxima lagNanos;
     private final Maxima bytes;
     private final Maxima waitNanos;
     private final long[] throttledNanos;
-    private final Map<Throttle, Long> throttleTotals = new EnumMap<>(Throttle.class);
+    private long reportedMs;
     private long fetches;
     private long empty;
     private long errors;
     private long truncations;
 
-    FollowerStatistics(Buckets buckets) {
+    FollowerStatistics(String partition, Buckets buckets) {
+        this.partition = partition;
         this.buckets = buckets;
         lag = new Maxima();
         lagNanos = new Maxima();
@@ -107,39 +104,46 @@ final class FollowerStatistics {
         throttledNanos = new long[buckets.count()];
     }
 
-    void lagged(long timeNanos, long offsets, long nanos) {
+    @Override
+    public void lagged(long timeNanos, long offsets, long nanos) {
         lag.add(timeNanos, offsets);
         lagNanos.add(timeNanos, nanos);
     }
 
-    /** Counts a request, and the empty exchanges before it that the trace folds. */
-    void requested(int folded) {
-        fetches += 1L + folded;
-        empty += folded;
+    /** Counts an exchange, and the empty ones before it that the trace folds. */
+    @Override
+    public void fetched(FetchExchange exchange) {
+        fetches += 1L + exchange.request().folded();
+        empty += exchange.request().folded();
+        exchange.response().ifPresent(response -> {
+            long nanos = response.timeNanos();
+            Optional<FetchApi.Result> result = exchange.result(partition);
+            if (exchange.arrivedNanos() >= 0) {
+                waitNanos.add(nanos, nanos - exchange.arrivedNanos());
+            }
+            reportedMs += ((FetchApi.Response) response.body()).throttleMs();
+            if (exchange.error(partition).isPresent()) {
+                errors++;
+            } else if (result.filter(part -> part.divergingEndOffset() >= 0).isPresent()) {
+                truncations++;
+            } else if (result.filter(part -> part.bytes() > 0).isPresent()) {
+                bytes.add(nanos, result.orElseThrow().bytes());
+            } else {
+                empty++;
+            }
+        });
     }
 
-    void waited(long timeNanos, long nanos) {
-        waitNanos.add(timeNanos, nanos);
+    /** Returns whether the replica has fetched, or its lag was measured. */
+    boolean hasFollowed() {
+        return fetches > 0 || lag.count > 0;
     }
 
-    void returned(long timeNanos, int size) {
-        if (size > 0) {
-            bytes.add(timeNanos, size);
-        } else {
-            empty++;
+    @Override
+    public void limited(Bottleneck.Kind kind, long fromNanos, long toNanos) {
+        if (kind != Bottleneck.Kind.THROTTLE) {
+            return;
         }
-    }
-
-    void failed() {
-        errors++;
-    }
-
-    void diverged() {
-        truncations++;
-    }
-
-    void throttled(Throttle sign, long fromNanos, long toNanos) {
-        throttleTotals.merge(sign, toNanos - fromNanos, Long::sum);
         long step = buckets.stepNanos();
         for (int bucket = buckets.of(fromNanos); bucket <= buckets.of(toNanos); bucket++) {
             long overlap = Math.min(toNanos, (bucket + 1) * step) - Math.max(fromNanos, bucket * step);
@@ -159,9 +163,8 @@ final class FollowerStatistics {
                 bytes.max(),
                 ms(waitNanos.mean()),
                 ms(waitNanos.max()),
-                ms(throttleTotals.getOrDefault(Throttle.WITHHELD, 0L)),
-                ms(throttleTotals.getOrDefault(Throttle.PAUSED, 0L)),
-                ms(throttleTotals.getOrDefault(Throttle.REPORTED, 0L)));
+                ms(Arrays.stream(throttledNanos).sum()),
+                (double) reportedMs);
     }
 
     /** Returns the series for followers.js, with -1 for a bucket without a value. */

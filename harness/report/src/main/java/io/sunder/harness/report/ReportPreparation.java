@@ -28,8 +28,7 @@ public final class ReportPreparation implements HistoryCheck.TraceFollower {
     /** Returns the view of the trace for a verdict. */
     ReportTrace view(Verdict verdict, List<String> partitions, HistoryIndex history, TraceFile trace) {
         return prepared.computeIfAbsent(new Subject(DiagramFinding.all(verdict), partitions), _ -> {
-            ReportTrace view =
-                    ReportTrace.of(verdict, partitions, history.times().lastTime());
+            ReportTrace view = ReportTrace.of(verdict, partitions, history);
             view.follow(trace);
             return view;
         });

@@ -1,5 +1,6 @@
 package io.sunder.harness.report;
 
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MessageDelivery;
@@ -44,14 +45,14 @@ final class ReportTrace {
         this.fetching = fetching;
     }
 
-    /** Prepares both views for some partitions of a run that ends at the given time. */
-    static ReportTrace of(Verdict verdict, List<String> partitions, long endNanos) {
+    /** Prepares both views for some partitions of a run. */
+    static ReportTrace of(Verdict verdict, List<String> partitions, HistoryIndex history) {
         List<Long> faultNanos = verdict.faults().stream()
                 .flatMap(fault -> Stream.of(fault.beginNanos(), fault.endNanos().orElse(fault.beginNanos())))
                 .toList();
         return new ReportTrace(
                 new SequenceDiagram(DiagramFinding.all(verdict), faultNanos, partitions, SequenceDiagram.BUDGET),
-                new FollowerFetching(partitions, endNanos));
+                new FollowerFetching(history, partitions));
     }
 
     /** Returns the data for diagram.js and followers.js, after the trace was read. */
@@ -70,8 +71,10 @@ final class ReportTrace {
         try {
             summary = reading.get();
         } catch (HistoryException e) {
+            fetching.finish(TraceSummary.absent("it cannot be read"));
             return notes("", List.of("The protocol trace cannot be read to its end: " + e.getMessage() + "."));
         }
+        fetching.finish(summary);
         if (summary.status() == TraceSummary.Status.ABSENT) {
             return new Notes(false, "", List.of("There is no protocol trace: " + summary.reason() + "."), "");
         }
@@ -91,6 +94,7 @@ final class ReportTrace {
     }
 
     void accept(TraceEntry entry) {
+        fetching.accept(entry);
         switch (entry) {
             case TraceMessage message -> {
                 var paired = new PairedMessage(message, Optional.ofNullable(unanswered.remove(message.request())));
@@ -101,18 +105,15 @@ final class ReportTrace {
                     remember(held, paired);
                 }
                 diagram.sent(paired);
-                fetching.sent(paired);
             }
             case MessageDelivery delivery -> {
                 Optional.ofNullable(held.remove(delivery.message())).ifPresent(paired -> {
                     paired.release(delivery);
                     diagram.released(paired, delivery);
-                    fetching.released(paired);
                 });
             }
             case MetadataChange change -> {
                 diagram.changed(change);
-                fetching.changed(change);
             }
             case TraceGap gap -> {
                 gaps++;

@@ -25,6 +25,7 @@ import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
+import io.sunder.histories.verdict.FollowerText;
 import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.ImpactText;
 import io.sunder.histories.verdict.Verdict;
@@ -267,6 +268,11 @@ public final class RunReport {
         model.put("outages", outages);
         model.put("impactColumns", ImpactText.COLUMNS);
         model.put("impacts", verdict.impacts().stream().map(ImpactText::cells).toList());
+        model.put("followerColumns", FollowerText.COLUMNS);
+        model.put(
+                "followerRows",
+                verdict.followers().brokers().stream().map(FollowerText::cells).toList());
+        model.put("followerNotes", FollowerText.sentences(verdict.followers()));
         model.put("impactNote", verdict.isSimulated() ? " The " + FaultImpact.SIMULATED + "." : "");
         model.put("longest", longestOutage.stream().toList());
         model.put("tables", tables());

@@ -15,6 +15,7 @@ import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.FaultImpact;
+import io.sunder.histories.verdict.FollowerText;
 import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.ImpactText;
@@ -29,8 +30,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Summarizes a verdict for the terminal: the answer, the guarantees that did not simply hold, the cause, and the cost
- * of the faults. {@link VerdictText} has the rest.
+ * Summarizes a verdict for the terminal: the answer, the guarantees that did not simply hold, the cause, the cost
+ * of the faults, and how the followers fared. {@link VerdictText} has the rest.
  */
 public final class TerminalVerdict {
     private static final int MAX_WARNINGS = 2;
@@ -76,6 +77,9 @@ public final class TerminalVerdict {
             verdict.guarantees().settings().abbreviate().ifPresent(line -> summary.addInFull("settings", line));
         } else if (verdict.application().isEmpty()) { // an application's sends are not recorded
             text.addCosts();
+        }
+        if (!verbose) {
+            FollowerText.brief(verdict.followers()).forEach(line -> summary.addInFull("followers", line));
         }
         return summary;
     }

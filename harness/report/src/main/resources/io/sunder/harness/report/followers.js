@@ -18,7 +18,7 @@ class FollowerCharts extends Charts {
     const followers = all.filter(follower => follower.partition === partition);
     this.charts.splice(0).forEach(chart => chart.destroy());
     this.root.replaceChildren();
-    Object.assign(byId('no-followers'), {hidden: followers.length > 0, textContent: `The trace has no fetch by a follower of ${partition}.`});
+    Object.assign(byId('no-followers'), {hidden: followers.length > 0, textContent: `The run shows neither a fetch nor the log of a follower of ${partition}.`});
     byId('follower-totals').hidden = !followers.length;
     if (!followers.length) return;
     this.table(partition, followers);
@@ -28,8 +28,10 @@ class FollowerCharts extends Charts {
       followers.map(({broker}, i) => this.line(broker, 1 + 2.5 * (followers.length - 1 - i) / Math.max(2, followers.length - 1), dots)), axes);
     const powers = [10, 1e3, 1e5, 1e7, 1e9].filter(power => power <= 1e3 || followers.some(({totals}) => totals.maxBytes > power / 100));
     const logarithmic = {scale: {distr: 3, range: () => [powers[0], powers.at(-1)]}, axis: {splits: () => powers, filter: () => powers, values: () => powers.map(byteSize)}};
-    plot('Lag in records', 'lag');
-    plot('Lag in ms', 'lagMs');
+    const onlyPolled = followers.every(({totals}) => !totals.fetches);
+    plot('Lag in records, at least', 'lag', {dots: onlyPolled});
+    plot('Lag in ms, at least', 'lagMs', {dots: onlyPolled});
+    if (onlyPolled) return this.zoom();
     plot(`Largest fetch in each ${duration(step)}`, 'bytes', {dots: true, ...logarithmic});
     plot(`Longest wait at the leader in each ${duration(step)}, in ms`, 'waitMs', {dots: true});
     if (followers.some(({series}) => series.throttled.some(Boolean))) plot('Throttled, in percent of the time', 'throttled');
@@ -54,7 +56,7 @@ class FollowerCharts extends Charts {
       const cells = [
         [number, 'maxLag'], [duration, 'maxLagMs'], [number, 'fetches'], [number, 'empty'], [number, 'errors'], [number, 'truncations'],
         [byteSize, 'meanBytes'], [byteSize, 'maxBytes'], [duration, 'meanWaitMs'], [duration, 'maxWaitMs'],
-        [duration, 'withheldMs'], [duration, 'pausedMs'], [duration, 'reportedMs']];
+        [duration, 'throttledMs'], [duration, 'reportedMs']];
       cells.forEach(([format, name]) => element(row, 'td', format(totals[name]), totals[name] ? '' : 'faint'));
     }
   }

@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.report.DiagramLanes.Lane;
 import io.sunder.harness.report.DiagramRow.Arrow;
 import io.sunder.harness.report.DiagramRow.Fate;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistoryReader.ReadSummary;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceFile;
@@ -35,7 +38,9 @@ class SequenceDiagramTest {
     private final TraceBuilder trace = new TraceBuilder();
 
     private static ReportTrace reader(SequenceDiagram diagram) {
-        return new ReportTrace(diagram, new FollowerFetching(PARTITIONS, 0));
+        HistoryIndex empty =
+                HistoryIndex.of(Requirements.DEFAULT, _ -> new ReadSummary(0, Optional.empty(), List.of()));
+        return new ReportTrace(diagram, new FollowerFetching(empty, PARTITIONS));
     }
 
     private SequenceDiagram diagram(int budget, DiagramFinding... findings) {

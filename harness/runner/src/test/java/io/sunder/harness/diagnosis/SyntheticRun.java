@@ -8,6 +8,7 @@ import io.sunder.harness.runner.RunResult;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Followers;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -164,7 +165,8 @@ public final class SyntheticRun {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Followers.NONE);
     }
 
     /** Writes the run, and returns its result. */

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 
 /**
  * Checks the history of a run, and pairs each finding on a lost record, a rewind or a skip with the oracle's ruling.
- * It also compares their causes.
+ * It also compares their causes, and the figures of the followers.
  */
 public final class RunComparison {
     private static final Set<AnomalyKind> LOSSES =
@@ -257,6 +257,7 @@ public final class RunComparison {
                 .forEach((kind, wrong) -> lines.add(kind + " (" + wrong.size() + " times); first: "
                         + wrong.get(0).explanation()));
         wrongCount().ifPresent(lines::add);
+        lines.addAll(FollowerComparison.disagreements(verdict.followers(), truth.followers()));
         if (!causes.wrong().isEmpty()) {
             lines.add("cause (" + causes.wrong().size() + " times); first: "
                     + causes.wrong().getFirst());

@@ -28,6 +28,9 @@ final class ScenarioSequence {
             "unavailable-limit",
             "max-unavailable",
             "max-send-latency",
+            "max-follower-lag",
+            "max-out-of-isr",
+            "max-catch-up",
             "trace-limit-mb",
             "allow-missing-evidence",
             "unchecked-settings");

@@ -11,6 +11,7 @@ import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.verdict.Followers;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -58,7 +59,8 @@ class GradedRunTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Followers.NONE);
     }
 
     private static GradedRun graded(String anomaly, boolean affected, Verdict verdict) {

@@ -43,6 +43,9 @@ class MutatorsTest {
                     "hanging-transaction",
                     "needs minutes without a fault, or the brokers' responses; see ProgressTest"),
             Map.entry("slow-sends", "needs a limit in the header; see FaultImpactTest"),
+            Map.entry("follower-lag", "needs a limit in the header; see FollowerLimitsTest"),
+            Map.entry("out-of-isr", "needs a limit in the header; see FollowerLimitsTest"),
+            Map.entry("slow-catch-up", "needs a limit in the header; see FollowerLimitsTest"),
             Map.entry("unavailable", "needs a limit in the header; see ProgressTest"));
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Followers;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.testkit.history.ConfusionMatrix.KindRow;
@@ -62,7 +63,8 @@ class SelfTestTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Followers.NONE);
     }
 
     private static Verdict blind(Verdict verdict) {

@@ -11,7 +11,13 @@ import java.util.Set;
 /** The violations and the undecided findings of a verdict, without those about progress, which depend on time. */
 record SafetyVerdict(List<Count> counts) {
     private static final Set<AnomalyKind> PROGRESS = EnumSet.of(
-            AnomalyKind.NO_PROGRESS, AnomalyKind.HANGING_TRANSACTION, AnomalyKind.UNAVAILABLE, AnomalyKind.SLOW_SENDS);
+            AnomalyKind.NO_PROGRESS,
+            AnomalyKind.HANGING_TRANSACTION,
+            AnomalyKind.UNAVAILABLE,
+            AnomalyKind.SLOW_SENDS,
+            AnomalyKind.FOLLOWER_LAG,
+            AnomalyKind.OUT_OF_ISR,
+            AnomalyKind.SLOW_CATCH_UP);
 
     /** The numbers of anomalies in the affected partitions, sorted because a partition may be renamed. */
     record Count(AnomalyKind kind, AnomalyClass anomalyClass, List<Long> byPartition) {

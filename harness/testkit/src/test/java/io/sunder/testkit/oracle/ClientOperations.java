@@ -15,7 +15,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -68,6 +71,8 @@ final class ClientOperations {
     private final Map<Integer, Map<String, Optional<Receipt>>> positions = new HashMap<>();
 
     private final Map<Integer, Long> assignedNanos = new HashMap<>();
+    private final Map<Integer, NavigableMap<Long, Boolean>> running = new HashMap<>();
+    private final long endNanos;
     private final long originNanos;
     private final String defaultAcks;
     private boolean hasGroups;
@@ -90,8 +95,37 @@ final class ClientOperations {
                 operation(event);
             } else if (event.path("process").asString("").equals("nemesis")) {
                 fault(event);
+            } else if (event.path("f").asString("").equals("node")) {
+                node(event);
             }
         }
+        endNanos = nanos(lines.getLast());
+    }
+
+    private void node(JsonNode event) {
+        String state = event.get("value").path("state").asString("");
+        if (state.equals("started") || state.equals("exited")) {
+            running.computeIfAbsent(event.get("value").get("node").asInt(), _ -> new TreeMap<>())
+                    .put(nanos(event), state.equals("started"));
+        }
+    }
+
+    /** Returns whether a node's process exists at a time. */
+    boolean runs(int node, long nanos) {
+        Map.Entry<Long, Boolean> last = running.get(node).floorEntry(nanos);
+        return last != null && last.getValue();
+    }
+
+    /** Returns the times at which a process started or exited, or a fault took effect. */
+    List<Long> changes() {
+        return Stream.concat(
+                        running.values().stream().flatMap(times -> times.keySet().stream()),
+                        faults.values().stream().map(InjectedFault::doneNanos))
+                .toList();
+    }
+
+    long endNanos() {
+        return endNanos;
     }
 
     Collection<InjectedFault> faults() {

@@ -39,6 +39,15 @@ final class LogStarts {
         }
     }
 
+    /** Returns the highest offset to which retention had raised the start of a replica's log by a time, or 0. */
+    long offsetAt(String partition, int node, long nanos) {
+        return rises.stream()
+                .filter(rise -> rise.node == node && rise.partition.equals(partition) && rise.nanos <= nanos)
+                .mapToLong(Rise::offset)
+                .max()
+                .orElse(0);
+    }
+
     /** Returns when the replica's log start offset passed the entry, rounded down to a millisecond, if it did. */
     OptionalLong passedNanos(String partition, Drop drop) {
         return rises.stream()

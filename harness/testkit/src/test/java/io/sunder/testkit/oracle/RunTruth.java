@@ -18,7 +18,12 @@ import java.util.stream.Collectors;
  * @param hasGroups whether some consumers subscribe. Their steps at a rebalance or between transactions are not judged
  * @param diverged whether two replicas end with different entries at one offset, or one has skipped an entry
  */
-public record RunTruth(List<RecordFate> records, List<ConsumerStep> steps, boolean hasGroups, boolean diverged) {
+public record RunTruth(
+        List<RecordFate> records,
+        List<ConsumerStep> steps,
+        boolean hasGroups,
+        boolean diverged,
+        List<FollowerTruth> followers) {
     /** The state of a value at the end. If it has several copies, the first state that applies counts. */
     public enum Survival {
         /** The final leader has it, and has not aborted it. */
@@ -75,14 +80,18 @@ public record RunTruth(List<RecordFate> records, List<ConsumerStep> steps, boole
         List<RecordFate> records = new ArrayList<>();
         List<ConsumerStep> steps = new ArrayList<>();
         List<String> diverged = new ArrayList<>();
+        List<FollowerTruth> followers = new ArrayList<>();
         changes.forEach((partition, ofPartition) -> {
-            PartitionTruth truth = new PartitionTruth(partition, new LogTree(ofPartition), metadata, clients, starts);
+            LogTree tree = new LogTree(ofPartition);
+            var logs = new FollowerTruth.Logs(partition, tree, metadata.states(partition), clients, starts);
+            metadata.replicas(partition).forEach(broker -> followers.add(FollowerTruth.of(logs, broker)));
+            PartitionTruth truth = new PartitionTruth(partition, tree, metadata, clients, starts);
             records.addAll(truth.records());
             steps.addAll(truth.steps());
             if (truth.diverged(metadata.replicas(partition))) {
                 diverged.add(partition);
             }
         });
-        return new RunTruth(records, steps, clients.hasGroups(), !diverged.isEmpty());
+        return new RunTruth(records, steps, clients.hasGroups(), !diverged.isEmpty(), followers);
     }
 }

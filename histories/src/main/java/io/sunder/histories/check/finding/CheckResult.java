@@ -9,6 +9,7 @@ import io.sunder.histories.verdict.DurabilitySettings;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.FaultImpact.Downtime;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Followers;
 import io.sunder.histories.verdict.GuaranteeResult.Gap;
 import io.sunder.histories.verdict.Plurals;
 import io.sunder.histories.verdict.RecordCounts;
@@ -39,7 +40,8 @@ public record CheckResult(
         Optional<ApplicationSummary> application,
         Optional<WitnessCount> witness,
         List<RiskySetting> riskySettings,
-        DurabilitySettings settings) {
+        DurabilitySettings settings,
+        Optional<Followers> followers) {
     /**
      * Comparisons that a checker has made and that could have broken a guarantee. No guarantee holds without some.
      *
@@ -116,7 +118,8 @@ public record CheckResult(
                 parts.stream().flatMap(part -> part.application.stream()).findFirst(),
                 parts.stream().flatMap(part -> part.witness.stream()).findFirst(),
                 all(parts, CheckResult::riskySettings).toList(),
-                parts.stream().map(CheckResult::settings).reduce(DurabilitySettings.NONE, DurabilitySettings::plus));
+                parts.stream().map(CheckResult::settings).reduce(DurabilitySettings.NONE, DurabilitySettings::plus),
+                parts.stream().flatMap(part -> part.followers.stream()).findFirst());
     }
 
     private static <T> Stream<T> all(Collection<CheckResult> parts, Function<CheckResult, List<T>> component) {
@@ -136,7 +139,8 @@ public record CheckResult(
                 application,
                 witness,
                 riskySettings,
-                settings);
+                settings,
+                followers);
     }
 
     /** Returns this result with at most {@code maxExamples} examples in each entry of its findings. */
@@ -154,6 +158,7 @@ public record CheckResult(
                 application,
                 witness,
                 riskySettings,
-                settings);
+                settings,
+                followers);
     }
 }

@@ -19,6 +19,7 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.Role;
+import io.sunder.histories.verdict.Followers;
 import io.sunder.histories.verdict.Grounds;
 import io.sunder.histories.verdict.GuaranteeResult.Gap;
 import io.sunder.histories.verdict.RecordCounts;
@@ -89,6 +90,7 @@ public final class Report {
     private DurabilitySettings settings = DurabilitySettings.NONE;
     private Optional<ClientCoverage> clients = Optional.empty();
     private Optional<ApplicationSummary> application = Optional.empty();
+    private Optional<Followers> followers = Optional.empty();
     private Optional<WitnessCount> witness = Optional.empty();
 
     /**
@@ -226,6 +228,10 @@ public final class Report {
         witness = Optional.of(count);
     }
 
+    public void add(Followers result) {
+        followers = Optional.of(result);
+    }
+
     public void add(RiskySetting setting) {
         riskySettings.add(setting);
     }
@@ -296,6 +302,7 @@ public final class Report {
                 application,
                 witness,
                 List.copyOf(riskySettings),
-                settings);
+                settings,
+                followers);
     }
 }

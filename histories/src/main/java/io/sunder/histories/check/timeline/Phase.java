@@ -29,6 +29,11 @@ public record Phase(
         return state.isr().contains(node);
     }
 
+    /** Returns whether a node may have been outside the ISR unobserved, just before this phase. */
+    public boolean mayHaveSkippedExit(int node) {
+        return gap.includes(node);
+    }
+
     /** Returns whether the controller reported the state. A broker's metadata may be out of date. */
     public boolean isCurrent() {
         return currentEvent != EventIndex.NEVER;

@@ -13,6 +13,7 @@ import io.sunder.histories.history.StrictJson;
 import io.sunder.histories.history.StrictJson.OmittedIfEmpty;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalySelector;
+import io.sunder.histories.verdict.FollowerResult;
 import io.sunder.histories.verdict.GuaranteesJson;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.ArrayList;
@@ -47,7 +48,8 @@ public record ResultLine(
         @JsonProperty(defaultValue = "\"\"") String message,
         @JsonProperty(defaultValue = "0") Number seconds,
         @JsonProperty(defaultValue = "\"\"") String folder,
-        Optional<Origin> origin) {
+        Optional<Origin> origin,
+        @OmittedIfEmpty List<FollowerResult> followers) {
 
     /** The name of a line in error messages. */
     private static final String NAME = "result";
@@ -113,7 +115,8 @@ public record ResultLine(
                 result.message(),
                 rounded(result.seconds()),
                 result.runPath(),
-                found.origin()));
+                found.origin(),
+                result.outcome().checked().followers()));
         if (!result.liveness().equals(Liveness.OK)) {
             line.setAll(StrictJson.MAPPER.<ObjectNode>valueToTree(result.liveness()));
         }
@@ -165,7 +168,8 @@ public record ResultLine(
                 StrictJson.read(json, NAME, Liveness.class),
                 details.stream().skip(remarks).toList(),
                 GuaranteesJson.read(json),
-                ProvenanceJson.read(json));
+                ProvenanceJson.read(json),
+                followers);
         return failed ? new RunOutcome.HarnessError(checked) : checked;
     }
 

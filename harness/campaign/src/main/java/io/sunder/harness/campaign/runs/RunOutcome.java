@@ -5,6 +5,7 @@ import io.sunder.harness.runner.RunResult;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.FollowerResult;
 import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -32,6 +33,7 @@ public sealed interface RunOutcome {
      * @param gaps the reasons for an unknown verdict that keep the run from passing
      * @param details sentences about the first violation: its truncations and elections, then the faults around it
      * @param provenance what was tested
+     * @param followers how each broker fared as a follower
      */
     record Checked(
             Outcome verdict,
@@ -42,7 +44,8 @@ public sealed interface RunOutcome {
             Liveness liveness,
             List<String> details,
             Guarantees guarantees,
-            Optional<Provenance> provenance)
+            Optional<Provenance> provenance,
+            List<FollowerResult> followers)
             implements RunOutcome {
 
         public Checked {
@@ -50,6 +53,7 @@ public sealed interface RunOutcome {
             groups = List.copyOf(groups);
             gaps = List.copyOf(gaps);
             details = List.copyOf(details);
+            followers = List.copyOf(followers);
         }
 
         /** Returns an outcome that has only a verdict, and the numbers of violations. */
@@ -63,7 +67,8 @@ public sealed interface RunOutcome {
                     Liveness.OK,
                     List.of(),
                     Guarantees.NONE,
-                    Optional.empty());
+                    Optional.empty(),
+                    List.of());
         }
 
         /** Returns the outcome of a run that has shown nothing. */
@@ -85,7 +90,8 @@ public sealed interface RunOutcome {
                     Liveness.of(run),
                     violations.isEmpty() ? List.of() : detailsOf(verdict),
                     verdict.guarantees(),
-                    verdict.provenance());
+                    verdict.provenance(),
+                    verdict.followers().brokers());
         }
 
         private static String messageOf(Verdict verdict) {

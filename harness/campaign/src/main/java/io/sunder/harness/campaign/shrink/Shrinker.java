@@ -221,6 +221,8 @@ public final class Shrinker {
             return Optional.of("'contract' may rely on it");
         } else if (smallest().limits().maxUnavailable().isPresent()) {
             return Optional.of("'max-unavailable' may rely on it");
+        } else if (!smallest().limits().followers().isEmpty()) {
+            return Optional.of("a limit on followers may rely on it");
         }
         return lastHit().violations().isEmpty() ? Optional.of("the run has no violation") : Optional.empty();
     }

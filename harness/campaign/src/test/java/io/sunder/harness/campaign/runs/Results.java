@@ -82,7 +82,8 @@ public final class Results {
                 Liveness.OK,
                 List.of("around it: fault f1 (kill broker-1)"),
                 Guarantees.NONE,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
         return timed(RunSummary.of(new RunKey(scenario, seed), outcome, "store/" + scenario), 61.25);
     }
 
@@ -121,7 +122,8 @@ public final class Results {
                 liveness,
                 List.of(),
                 Guarantees.NONE,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** Returns the numbers of violations by anomaly name. */

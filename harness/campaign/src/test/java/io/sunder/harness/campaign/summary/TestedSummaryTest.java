@@ -51,7 +51,8 @@ class TestedSummaryTest {
                 Liveness.OK,
                 List.of(),
                 guarantees,
-                Optional.of(provenance));
+                Optional.of(provenance),
+                List.of());
         return Results.timed(RunSummary.of(new RunKey(scenario, 1), outcome, ""), 1);
     }
 

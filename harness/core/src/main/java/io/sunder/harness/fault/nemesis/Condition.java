@@ -7,6 +7,7 @@ import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.histories.history.event.StepEvent.AwaitedReplica;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,9 +75,24 @@ public sealed interface Condition
             return Optional.empty();
         }
 
+        /** Returns the replicas whose state the condition is about, as of the last poll. */
+        default List<AwaitedReplica> replicas() {
+            return List.of();
+        }
+
         /** Returns a watch that polls this one, and takes its {@link #instead} from a supplier. */
         default Watch orElse(Supplier<String> observation) {
+            return orElse(observation, List::of);
+        }
+
+        /** Like {@link #orElse(Supplier)}, and takes its {@link #replicas} from a supplier too. */
+        default Watch orElse(Supplier<String> observation, Supplier<List<AwaitedReplica>> awaited) {
             return new Watch() {
+                @Override
+                public List<AwaitedReplica> replicas() {
+                    return awaited.get();
+                }
+
                 @Override
                 public Optional<String> poll() {
                     return Watch.this.poll();
@@ -140,6 +156,14 @@ public sealed interface Condition
                             + roles.isr(partition);
         }
 
+        /** Returns some of the replicas of a partition, other than its leader. */
+        List<AwaitedReplica> followers(String partition, Predicate<Integer> wanted) {
+            return roles.replicas(partition).stream()
+                    .filter(wanted.and(id -> !roles.leader(partition).equals(OptionalInt.of(id))))
+                    .map(id -> new AwaitedReplica(id, partition))
+                    .toList();
+        }
+
         private Optional<InjectedFault> injected(String id) {
             return faults.apply(id).filter(found -> found.fault().isPresent());
         }
@@ -199,7 +223,7 @@ public sealed interface Condition
                     ? Optional.of(
                             "the ISR of " + partition + " is " + run.roles().isr(partition))
                     : Optional.empty();
-            return watch.orElse(() -> run.describe(partition));
+            return watch.orElse(() -> run.describe(partition), () -> run.followers(partition, _ -> true));
         }
 
         @Override
@@ -231,7 +255,10 @@ public sealed interface Condition
                         ? Optional.of("the ISR of " + partition + " is " + isr + " again")
                         : Optional.empty();
             };
-            return watch.orElse(() -> shrunkBefore.get() ? run.describe(partition) : "it had not shrunk");
+            return watch.orElse(
+                    () -> shrunkBefore.get() ? run.describe(partition) : "it had not shrunk",
+                    () -> run.followers(
+                            partition, id -> !run.roles().isr(partition).contains(id)));
         }
 
         @Override
@@ -299,17 +326,19 @@ public sealed interface Condition
 
         @Override
         public Watch watch(RunState run) {
-            return () -> {
+            Predicate<Integer> meant =
+                    id -> replica.isEmpty() || run.nodesOf(replica.get()).contains(id);
+            Watch watch = () -> {
                 OptionalInt leader = run.roles().leader(partition);
                 return run.roles().replicas(partition).stream()
                         .filter(id -> leader.isPresent() && id != leader.getAsInt())
-                        .filter(id ->
-                                replica.isEmpty() || run.nodesOf(replica.get()).contains(id))
+                        .filter(meant)
                         .filter(id -> run.progress().lag(partition, id).orElse(0) > over)
                         .findFirst()
                         .map(id -> "broker-" + id + " lags by "
                                 + run.progress().lag(partition, id).orElse(0) + " records of " + partition);
             };
+            return watch.orElse(() -> run.describe(partition), () -> run.followers(partition, meant));
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.sunder.harness.fault.Selector.PartitionRole;
 import io.sunder.harness.fault.nemesis.RunProgress.ReplicaReport;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.histories.history.event.StepEvent.AwaitedReplica;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -141,6 +142,11 @@ public record ReplicaCondition(State state, Selector node, String partition) imp
         private String brokers() {
             String numbers = ids.size() == 1 ? "broker " + ids.get(0) : "brokers " + ids;
             return node instanceof NamedSelector ? numbers + " (" + node + ")" : numbers;
+        }
+
+        @Override
+        public List<AwaitedReplica> replicas() {
+            return run.followers(partition, ids::contains);
         }
 
         @Override

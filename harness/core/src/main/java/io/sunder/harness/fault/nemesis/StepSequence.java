@@ -7,6 +7,7 @@ import io.sunder.histories.history.SunderException;
 import io.sunder.histories.history.event.NemesisEvent;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.event.StepEvent;
+import io.sunder.histories.history.event.StepEvent.AwaitedReplica;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collections;
@@ -197,7 +198,7 @@ final class StepSequence {
     private boolean sleep(Duration from, Duration time) {
         await(() -> false, from.plus(time));
         Duration waited = stopped ? clock.now().minus(from) : time;
-        return record(waited, !stopped, stopped ? " of " + seconds(time) + "; then the run ended" : "");
+        return record(waited, !stopped, stopped ? " of " + seconds(time) + "; then the run ended" : "", List.of());
     }
 
     private boolean await(Wait wait) {
@@ -215,8 +216,9 @@ final class StepSequence {
         if (!reached) {
             outcome += current.instead().map(text -> "; " + text).orElse("") + (stopped ? "; then the run ended" : "");
         }
+        List<AwaitedReplica> missed = reached ? List.of() : current.replicas();
         closeWatch();
-        return record(clock.now().minus(from), reached, outcome)
+        return record(clock.now().minus(from), reached, outcome, missed)
                 && (wait.delay().isZero() || sleep(clock.now(), wait.delay()));
     }
 
@@ -249,9 +251,9 @@ final class StepSequence {
     }
 
     /** Records a wait, and returns {@code reached}. */
-    private boolean record(Duration waited, boolean reached, String outcome) {
+    private boolean record(Duration waited, boolean reached, String outcome, List<AwaitedReplica> missed) {
         String description = "waited " + seconds(waited) + outcome;
-        log.note(new StepEvent.Waited(waited.toNanos(), reached, description));
+        log.note(new StepEvent.Waited(waited.toNanos(), reached, description, missed));
         if (!reached) {
             hasFailedWait = true;
             noteUntested(description);

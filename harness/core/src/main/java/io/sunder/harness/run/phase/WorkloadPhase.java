@@ -5,8 +5,10 @@ import io.sunder.harness.error.RunException;
 import io.sunder.harness.fault.ContractListener;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.NodeBindings;
+import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.nemesis.FaultScheduler;
 import io.sunder.harness.fault.nemesis.InjectedFault;
+import io.sunder.harness.fault.nemesis.ScheduleEntry;
 import io.sunder.harness.io.console.LiveStatus;
 import io.sunder.harness.io.console.LiveStatus.ActiveFault;
 import io.sunder.harness.run.admin.ClusterAdmin;
@@ -152,6 +154,7 @@ public final class WorkloadPhase {
                 () -> signals.acknowledged() > 0
                         || active.workload().failure().isPresent()
                         || run.stop().isRequested());
+        bindNamesOfLimits();
         FaultScheduler nemesis = active.nemesis();
         // Only a trace that can read the clients' requests shows their first write.
         if (run.externalClients().filter(ExternalClients::awaited).isEmpty()
@@ -164,6 +167,17 @@ public final class WorkloadPhase {
             awaitExternalWrite(nemesis);
             nemesis.start();
         }
+    }
+
+    /** A name that only a limit uses stands for the node that has its role before the first fault. */
+    private void bindNamesOfLimits() {
+        List<Selector> used = scenario.schedule().entries().stream()
+                .flatMap(ScheduleEntry::selectors)
+                .flatMap(selector -> selector.parts().stream())
+                .toList();
+        scenario.schedule().nodes().stream()
+                .filter(name -> scenario.limits().refersTo(name) && !used.contains(name))
+                .forEach(roles::nodesOf);
     }
 
     /** A client that injects a fault itself ends the wait, because that fault needs the time to pass. */

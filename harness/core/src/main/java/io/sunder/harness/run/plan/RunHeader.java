@@ -101,9 +101,15 @@ public final class RunHeader {
                 scenario.limits().maxUnavailable().stream()
                         .mapToLong(Duration::toMillis)
                         .findFirst(),
-                scenario.limits().maxSendLatency().entrySet().stream()
-                        .collect(Collectors.toMap(
-                                Map.Entry::getKey, limit -> limit.getValue().toMillis())));
+                millis(scenario.limits().maxSendLatency()),
+                scenario.limits().followers().entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, limit -> millis(limit.getValue()))));
+    }
+
+    private static <K> Map<K, Long> millis(Map<K, Duration> limits) {
+        return limits.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, limit -> limit.getValue().toMillis()));
     }
 
     /**

@@ -249,11 +249,11 @@ final class ScenarioEpisodes implements Episodes {
         boolean replacesSettings = faults.stream()
                 .flatMap(fault -> fault.effects().details(PossibleEffects.Settings.class))
                 .anyMatch(change -> !Collections.disjoint(change.values().keySet(), DURABILITY_SETTINGS));
-        return base.inFull()
+        boolean needsNames = base.schedule().nodes().stream().anyMatch(base.limits()::refersTo);
+        return (needsNames ? base.inFull() : base.inFull().without("nodes"))
                 .with("name", Hunt.NAME)
                 .with("about", "An episode of the scenario " + base.name() + ".")
                 .with("seed", seed)
-                .without("nodes")
                 .withSchedule(Schedule.of(faults), limit)
                 .with("time-limit", limit)
                 .with("after-last-heal", LOAD_AFTER_LAST_HEAL)

@@ -167,7 +167,8 @@ class ReferenceCampaignTest {
                 List.of(),
                 Guarantees.NONE,
                 Optional.of(new Provenance(
-                        "1", "", trunk, List.of(), client, true, List.of(), List.of(), List.of(), false, List.of())));
+                        "1", "", trunk, List.of(), client, true, List.of(), List.of(), List.of(), false, List.of())),
+                List.of());
         RunDirectory run =
                 RunDirectory.create(attempt.settings().store(), attempt.key().scenario(), Instant.now());
         return new RunSummary(

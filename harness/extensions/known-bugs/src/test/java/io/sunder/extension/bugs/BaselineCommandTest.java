@@ -73,7 +73,8 @@ class BaselineCommandTest {
                 run.liveness(),
                 run.details(),
                 run.guarantees(),
-                run.provenance());
+                run.provenance(),
+                List.of());
         return new RunSummary(run.key(), run.expected(), outcome, 0, run.runPath(), List.of());
     }
 

@@ -1,0 +1,97 @@
+package io.sunder.testkit.oracle;
+
+import io.sunder.testkit.oracle.ControllerDecisions.IsrState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * How a follower really fared, from the files of the replicas and of the controller.
+ *
+ * @param lagNanos the highest age of the oldest entry that a running leader had in its log, beyond the follower's end
+ * @param lagOfOffsetsNanos the same, if the entries count that compaction has removed from the leader's log
+ */
+public record FollowerTruth(
+        String partition, int broker, long lagNanos, long lagOfOffsetsNanos, long outOfIsrNanos, int isrExits) {
+    /** The evidence on one partition. */
+    record Logs(String partition, LogTree tree, List<IsrState> states, ClientOperations clients, LogStarts starts) {
+        IsrState stateAt(long nanos) {
+            return states.reversed().stream()
+                    .filter(state -> state.nanos() <= nanos)
+                    .findFirst()
+                    .orElse(states.getFirst());
+        }
+
+        long startOffset(int node, long nanos) {
+            long deleted = clients.faults().stream()
+                    .filter(fault -> fault.witnessed() && fault.doneNanos() <= nanos)
+                    .flatMap(fault -> fault.effect("record-deletion").valueStream())
+                    .filter(deletion -> deletion.get("partition").asString().equals(partition))
+                    .mapToLong(deletion -> deletion.get("before").asLong())
+                    .max()
+                    .orElse(0);
+            return Math.max(deleted, starts.offsetAt(partition, node, nanos));
+        }
+    }
+
+    static FollowerTruth of(Logs logs, int broker) {
+        long end = logs.clients.endNanos();
+        List<LogEntry> entries = new ArrayList<>(logs.tree.entries());
+        entries.sort(Comparator.comparingLong(LogEntry::offset));
+        // Lag grows until one of these times.
+        NavigableSet<Long> times = new TreeSet<>(logs.clients.changes());
+        times.add(end);
+        logs.states.forEach(state -> times.add(state.nanos()));
+        logs.tree.drops().forEach(drop -> times.add(drop.nanos()));
+        entries.stream()
+                .flatMap(entry -> entry.holdings.stream())
+                .filter(held -> held.node() == broker)
+                .forEach(held -> times.add(held.fromNanos()));
+        long lag = 0;
+        long lagOfOffsets = 0;
+        for (long time : times.headSet(end, true)) {
+            long nanos = time - 1;
+            int leader = logs.stateAt(nanos).leader();
+            if (leader >= 0 && leader != broker && logs.clients.runs(leader, nanos)) {
+                List<LogEntry> lacked = lacked(logs, entries, leader, broker, nanos);
+                if (!lacked.isEmpty()) {
+                    lag = Math.max(lag, nanos - lacked.getFirst().writtenNanos);
+                    lagOfOffsets = Math.max(lagOfOffsets, nanos - lacked.getLast().writtenNanos);
+                }
+            }
+        }
+        long outside = 0;
+        int exits = 0;
+        for (int i = 1; i < logs.states.size() && logs.states.get(i).nanos() < end; i++) {
+            IsrState state = logs.states.get(i);
+            if (!state.isr().contains(broker)) {
+                long until = i + 1 < logs.states.size() ? logs.states.get(i + 1).nanos() : end;
+                outside += Math.min(end, until) - state.nanos();
+                exits += logs.states.get(i - 1).isr().contains(broker) ? 1 : 0;
+            }
+        }
+        return new FollowerTruth(logs.partition, broker, lag, lagOfOffsets, outside, exits);
+    }
+
+    /** Returns the leader's first entry beyond the follower's end, and then its ancestors that are beyond it too. */
+    private static List<LogEntry> lacked(Logs logs, List<LogEntry> entries, int leader, int follower, long nanos) {
+        List<LogEntry> lacked = new ArrayList<>();
+        long start = logs.startOffset(leader, nanos);
+        LogEntry first = null;
+        for (LogEntry entry : entries.reversed()) {
+            if (entry.offset() < start || (entry.isHeld(leader, nanos) && entry.isHeld(follower, nanos))) {
+                break;
+            } else if (entry.isHeld(leader, nanos)) {
+                first = entry;
+            }
+        }
+        for (LogEntry entry = first;
+                entry != null && entry.offset() >= start && !entry.isHeld(follower, nanos);
+                entry = entry.parent.orElse(null)) {
+            lacked.add(entry);
+        }
+        return lacked;
+    }
+}

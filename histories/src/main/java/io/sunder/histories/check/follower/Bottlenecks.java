@@ -1,0 +1,137 @@
+package io.sunder.histories.check.follower;
+
+import io.sunder.histories.verdict.Bottleneck;
+import io.sunder.histories.verdict.Bottleneck.Kind;
+import io.sunder.histories.verdict.Bottleneck.Trend;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Adds up where a follower's time goes while it is behind. Of the periods until it has caught up again, it keeps the
+ * one with the longest lag.
+ */
+final class Bottlenecks {
+    private static final long NANOS_PER_MS = 1_000_000;
+
+    /** A kind is named if it has this share of a period, and the lag reaches this share of its peak during it. */
+    private static final double MIN_SHARE = 0.2;
+
+    /** A gap is steady if it changes by less than this share of the records that the leader appends. */
+    private static final double STEADY_SHARE = 0.1;
+
+    /** The follower and its leader at a time, with the total of the bytes that the follower had copied before. */
+    record Moment(long nanos, long leaderEnd, long followerEnd, long copiedBytes) {
+        long gap() {
+            return Math.max(0, leaderEnd - followerEnd);
+        }
+    }
+
+    /** The time of one kind, from its first part to its last. Parts of other kinds can lie between them. */
+    private static final class Span {
+        private final Moment first;
+        private Moment lastBegun;
+        private Moment last;
+
+        /** Two moments, of which the later one is replaced whenever the span has doubled its length. */
+        private Moment middle;
+
+        private Moment nextMiddle;
+        private long nanos;
+        private long longestNanos;
+        private long parts;
+        private long lagNanos;
+        private long bytes;
+        private int leader;
+        private Optional<String> error = Optional.empty();
+
+        Span(Moment from) {
+            first = from;
+            lastBegun = from;
+            last = from;
+            middle = from;
+            nextMiddle = from;
+        }
+
+        void add(Moment from, Moment to) {
+            if (from.nanos - first.nanos >= 2 * (nextMiddle.nanos - first.nanos)) {
+                middle = nextMiddle;
+                nextMiddle = from;
+            }
+            lastBegun = from;
+            last = to;
+            nanos += to.nanos - from.nanos;
+            longestNanos = Math.max(longestNanos, to.nanos - from.nanos);
+            parts++;
+        }
+
+        Bottleneck result(Kind kind) {
+            long change = last.gap() - middle.gap();
+            boolean steady = Math.abs(change) <= STEADY_SHARE * (last.leaderEnd - middle.leaderEnd);
+            // A heal cuts the last fetch short, so that it would overstate the rate.
+            long measuredNanos = lastBegun.nanos - first.nanos;
+            boolean pauses = kind == Kind.NO_FETCH || kind == Kind.ERRORS;
+            return new Bottleneck(
+                    kind,
+                    leader,
+                    first.nanos / NANOS_PER_MS,
+                    last.nanos / NANOS_PER_MS,
+                    steady ? Trend.STEADY : change > 0 ? Trend.GREW : Trend.SHRANK,
+                    last.gap(),
+                    Math.round(
+                            measuredNanos * 4 < nanos
+                                    ? 1e9 * (last.copiedBytes - first.copiedBytes) / (last.nanos - first.nanos)
+                                    : 1e9 * (lastBegun.copiedBytes - first.copiedBytes) / measuredNanos),
+                    bytes / parts,
+                    (pauses ? longestNanos : nanos / parts) / NANOS_PER_MS,
+                    error.filter(_ -> kind == Kind.ERRORS));
+        }
+    }
+
+    private final Map<Kind, Span> spans = new EnumMap<>(Kind.class);
+    private long lagNanos;
+    private long worstLagNanos;
+    private List<Bottleneck> worst = List.of();
+
+    /**
+     * Adds a part of the current period.
+     *
+     * @param ageNanos the follower's lag at its end
+     * @param bytes what a fetch that ends with it has brought
+     */
+    void add(Kind kind, int leader, Moment from, Moment to, long ageNanos, long bytes, Optional<String> error) {
+        Span span = spans.computeIfAbsent(kind, _ -> new Span(from));
+        span.add(from, to);
+        span.bytes += bytes;
+        span.leader = leader;
+        span.lagNanos = Math.max(span.lagNanos, ageNanos);
+        span.error = error.or(() -> span.error);
+        lagNanos = Math.max(lagNanos, ageNanos);
+    }
+
+    /** Ends the current period. */
+    void caughtUp() {
+        if (lagNanos > worstLagNanos) {
+            worstLagNanos = lagNanos;
+            spans.values().removeIf(span -> span.lagNanos < MIN_SHARE * lagNanos);
+            long total = spans.values().stream().mapToLong(span -> span.nanos).sum();
+            worst = spans.entrySet().stream()
+                    .filter(entry -> entry.getValue().nanos >= MIN_SHARE * total)
+                    .map(entry -> entry.getValue().result(entry.getKey()))
+                    .sorted(Comparator.comparingLong(Bottleneck::fromMs))
+                    .toList();
+        }
+        if (lagNanos > 0) {
+            spans.clear();
+            lagNanos = 0;
+        }
+    }
+
+    /** Ends the current period, and returns the bottlenecks of the worst one. */
+    List<Bottleneck> worst() {
+        caughtUp();
+        return worst;
+    }
+}

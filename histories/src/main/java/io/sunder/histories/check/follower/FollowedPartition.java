@@ -1,0 +1,313 @@
+package io.sunder.histories.check.follower;
+
+import io.sunder.histories.check.follower.CatchUp.Hindrance;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.check.timeline.ObservedState;
+import io.sunder.histories.check.timeline.Phase;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.history.event.FaultEffects;
+import io.sunder.histories.history.event.FaultEffects.Effect;
+import io.sunder.histories.verdict.FollowerResult;
+import io.sunder.histories.verdict.TimeBounds;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/** The leader and the replicas of one partition, as the evidence so far shows them. Times are in nanoseconds. */
+final class FollowedPartition {
+    final LeaderLog log = new LeaderLog();
+
+    private final String name;
+    private final IntFunction<ReplicaListener> listeners;
+    private final Map<Integer, FollowedReplica> replicas = new TreeMap<>();
+    private final IsrAbsences belowMinimum = new IsrAbsences();
+    private List<Integer> isr = List.of();
+    private boolean hasState;
+    private int leader = ObservedState.NO_LEADER;
+
+    /** The last leader, which differs from {@link #leader} while the partition has none. */
+    private int logOwner = ObservedState.NO_LEADER;
+
+    private int epoch = -1;
+    private int firstEpoch = -1;
+    private boolean knowsAssignment;
+    private boolean deleted;
+
+    FollowedPartition(String name, Set<Integer> brokers, IntFunction<ReplicaListener> listeners) {
+        this.name = name;
+        this.listeners = listeners;
+        brokers.forEach(this::replica);
+    }
+
+    FollowedReplica replica(int broker) {
+        return replicas.computeIfAbsent(broker, _ -> {
+            FollowedReplica added = new FollowedReplica(broker, name, log, listeners.apply(broker));
+            added.assigned = !knowsAssignment;
+            return added;
+        });
+    }
+
+    boolean isLedBy(int broker) {
+        return broker == leader && !deleted;
+    }
+
+    int leader() {
+        return leader;
+    }
+
+    int firstEpoch() {
+        return firstEpoch;
+    }
+
+    /** Notes the leader of an epoch. Whichever source shows a new epoch first decides when it began. */
+    void elect(int node, int newEpoch, long nanos) {
+        if (newEpoch <= epoch && (newEpoch >= 0 || epoch >= 0)) {
+            return;
+        }
+        epoch = newEpoch;
+        if (node == leader) {
+            return;
+        }
+        settle(nanos);
+        leader = ObservedState.NO_LEADER;
+        update(nanos);
+        if (node >= 0 && logOwner >= 0 && node != logOwner) {
+            replica(logOwner).lag.had(log.endOffset(), nanos);
+            replica(logOwner).lag.mayHave(ReplicaLag.UNBOUNDED);
+            ReplicaLag elected = replica(node).lag;
+            truncate(Math.max(0, elected.has()), elected.mayHave());
+        }
+        if (node >= 0) {
+            replica(node).catchUp.end(nanos, true);
+            firstEpoch = logOwner < 0 ? -1 : newEpoch;
+            logOwner = node;
+        }
+        leader = node;
+        update(nanos);
+    }
+
+    /** Continues with a log whose end offset lies between two bounds. */
+    private void truncate(long certain, long possible) {
+        log.truncate(certain);
+        for (FollowedReplica replica : replicas.values()) {
+            replica.lag.limit(certain, possible);
+            replica.catchUp.leaderTruncated(certain);
+        }
+    }
+
+    /** Tells each replica whether it follows a running leader. */
+    private void update(long nanos) {
+        boolean served =
+                leader >= 0 && !deleted && replica(leader).downSinceNanos.isEmpty();
+        for (FollowedReplica replica : replicas.values()) {
+            boolean follows = served && replica.assigned && replica.broker != leader;
+            replica.lag.setFollowing(follows, nanos);
+            replica.wasFollower |= follows;
+        }
+    }
+
+    /** Accounts for the time of all followers until now. */
+    void settle(long nanos) {
+        replicas.values().forEach(replica -> replica.settle(leader, nanos));
+    }
+
+    /** Measures the lag of all followers. */
+    void measure(long nanos) {
+        replicas.values().forEach(replica -> replica.lag.measure(nanos));
+    }
+
+    /** Notes a response of the leader, with its log start offset. */
+    void served(long startOffset, long nanos) {
+        running(leader, nanos, nanos);
+        if (startOffset > log.startOffset()) {
+            measure(nanos);
+            log.startsAt(startOffset);
+        }
+    }
+
+    /** Notes that a broker ran at one time, which became known at another. */
+    void running(int broker, long atNanos, long nanos) {
+        if (replica(broker).downSinceNanos.orElse(Long.MAX_VALUE) < atNanos) {
+            replica(broker).downSinceNanos = OptionalLong.empty();
+            update(nanos);
+        }
+    }
+
+    void exited(int broker, long nanos) {
+        if (replicas.containsKey(broker)) {
+            if (broker == leader) {
+                settle(nanos);
+            } else {
+                replica(broker).settle(leader, nanos);
+            }
+            replica(broker).downSinceNanos = OptionalLong.of(nanos);
+            update(nanos);
+        }
+    }
+
+    /** Notes the end offset that a replica had at some time from {@code fromNanos} until the report. */
+    void reported(ReplicaReport report, long fromNanos, long nanos, boolean traced) {
+        FollowedReplica replica = replica(report.broker());
+        long offset = report.logEnd();
+        if (deleted) {
+            return;
+        } else if (report.broker() == logOwner) {
+            // The time of a role change is from the broker's log, and less exact than that of the other evidence.
+            if (log.hadSince(offset) < fromNanos && (report.isPolled() || replica.downSinceNanos.isPresent())) {
+                measure(nanos);
+                truncate(offset, traced ? offset : ReplicaLag.UNBOUNDED);
+            }
+            log.had(offset, nanos);
+            log.lacked(offset, fromNanos);
+        } else {
+            replica.lag.lacked(offset, fromNanos);
+            if (fromNanos >= replica.activeNanos) {
+                // A follower may have the records of an earlier leader, until it has fetched from this one.
+                boolean agrees = traced
+                        ? replica.lag.mayHave() != ReplicaLag.UNBOUNDED && offset <= log.endOffset()
+                        : report.isPolled() && report.epoch() >= firstEpoch;
+                long common = Math.min(offset, agrees || firstEpoch < 0 ? replica.lag.mayHave() : replica.lag.has());
+                log.had(common, nanos);
+                replica.lag.had(common, nanos);
+                replica.ran(fromNanos, nanos);
+            }
+        }
+        running(report.broker(), fromNanos, nanos);
+    }
+
+    /** Notes the replicas in the metadata log. One that is added starts with an empty log. */
+    void assigned(List<Integer> brokers, long nanos) {
+        brokers.forEach(this::replica);
+        for (FollowedReplica replica : replicas.values()) {
+            boolean assigned = brokers.contains(replica.broker);
+            if (assigned != replica.assigned) {
+                replica.settle(leader, nanos);
+                replica.lag.setFollowing(false, nanos);
+                replica.catchUp.end(nanos, true);
+                replica.lag.had(0, nanos);
+                replica.lag.mayHave(0);
+                replica.assigned = assigned;
+                replica.wasFollower &= knowsAssignment;
+                replica.absences.set(assigned && hasState && !isr.contains(replica.broker), nanos);
+            }
+        }
+        knowsAssignment = true;
+        update(nanos);
+    }
+
+    /**
+     * Notes a state that the observer has reported.
+     *
+     * @param mayBeRemoved whether a replica that has left the ISR for good may have been removed by a reassignment
+     */
+    void observed(Phase phase, int minIsr, Set<Integer> mayBeRemoved, long nanos) {
+        ObservedState state = phase.state();
+        elect(state.leader(), state.epoch(), nanos);
+        boolean complete = phase.isCurrent() && !phase.afterMissedEpochs();
+        if (!complete) {
+            belowMinimum.mayBeIncomplete();
+        }
+        for (FollowedReplica replica : replicas.values()) {
+            if (!complete || (hasState && phase.mayHaveSkippedExit(replica.broker))) {
+                replica.absences.mayBeIncomplete();
+            }
+        }
+        // Without a leader, the brokers' metadata does not show the ISR.
+        if (deleted || (!state.hasLeader() && !phase.isCurrent())) {
+            return;
+        }
+        for (FollowedReplica replica : replicas.values()) {
+            if (!knowsAssignment && mayBeRemoved.contains(replica.broker)) {
+                replica.absences.mayBeIncomplete();
+                continue;
+            }
+            boolean absent = replica.assigned && !phase.hasInIsr(replica.broker);
+            if (absent && isr.contains(replica.broker)) {
+                replica.absences.countExit(state.leader());
+            }
+            if (absent || replica.absences.isAbsent()) {
+                replica.catchUp.lacked(-1, nanos);
+                replica.wasFollower = true;
+            }
+            replica.absences.set(absent, nanos);
+            replica.ran(replica.activeNanos, nanos);
+        }
+        belowMinimum.set(state.isr().size() < minIsr, nanos);
+        isr = state.isr();
+        hasState = true;
+    }
+
+    /** Notes the begin or the heal of a fault, with the faults that are active after it. */
+    void faultChanged(RecordedFault fault, Collection<RecordedFault> active, Set<Integer> controllers, long nanos) {
+        for (FollowedReplica replica : replicas.values()) {
+            if (deleted
+                    || !replica.assigned
+                    || replica.broker == leader
+                    || hindrance(fault, replica.broker, controllers) == Hindrance.NONE) {
+                continue;
+            }
+            replica.lag.measure(nanos);
+            if (replica.absences.isAbsent()) {
+                replica.catchUp.lacked(-1, nanos);
+            }
+            if (active.contains(fault)) {
+                replica.catchUp.faulted(nanos);
+            } else {
+                Hindrance remaining = active.stream()
+                        .map(other -> hindrance(other, replica.broker, controllers))
+                        .reduce(Hindrance.NONE, (one, other) -> one.compareTo(other) > 0 ? one : other);
+                boolean own = fault.effects().disturbs(replica.broker, replicas.keySet());
+                replica.catchUp.healed(nanos, own, remaining, log.endOffset());
+            }
+        }
+    }
+
+    private Hindrance hindrance(RecordedFault fault, int follower, Set<Integer> controllers) {
+        FaultEffects effects = fault.effects();
+        if (effects.on(follower, Effect.CONTROLLER_PARTITION)
+                || effects.on(logOwner, Effect.CONTROLLER_PARTITION)
+                || controllers.stream().anyMatch(id -> effects.on(id, Effect.values()))) {
+            return Hindrance.DECISIVE;
+        }
+        return effects.disturbs(follower, replicas.keySet()) || effects.disturbs(logOwner, Set.of(follower))
+                ? Hindrance.POSSIBLE
+                : Hindrance.NONE;
+    }
+
+    /** Notes that the trace no longer shows what the followers receive. */
+    void untraced(long nanos) {
+        settle(nanos);
+        measure(nanos);
+        replicas.values().forEach(replica -> replica.lag.mayHave(ReplicaLag.UNBOUNDED));
+    }
+
+    /** Ends all measurements, because a fault deletes the topic or because the run ends. */
+    void end(long nanos, boolean deletion) {
+        settle(nanos);
+        deleted |= deletion;
+        update(nanos);
+        for (FollowedReplica replica : replicas.values()) {
+            if (replica.absences.isAbsent()) {
+                replica.catchUp.lacked(-1, nanos);
+            }
+            replica.catchUp.end(nanos, deleted);
+            replica.absences.set(replica.absences.isAbsent() && !deleted, nanos);
+        }
+        belowMinimum.set(belowMinimum.isAbsent() && !deleted, nanos);
+    }
+
+    Stream<FollowerResult> results(boolean traced, long nanos) {
+        return replicas.values().stream()
+                .filter(replica -> replica.wasFollower)
+                .map(replica -> replica.result(traced, nanos));
+    }
+
+    TimeBounds belowMinIsr(long nanos) {
+        return belowMinimum.total(nanos);
+    }
+}

@@ -1,0 +1,135 @@
+package io.sunder.histories.check.follower;
+
+import io.sunder.histories.check.finding.Anomaly;
+import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.finding.RunEvidence;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.history.FollowerLimit;
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.event.StepEvent;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceSummary;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.FollowerLimitResult;
+import io.sunder.histories.verdict.FollowerText;
+import io.sunder.histories.verdict.Followers;
+import io.sunder.histories.verdict.UnknownReason;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Reports how the followers fared, the limits that they exceeded, and the figures of those that a wait gave up on. */
+public final class FollowerCheck {
+    private static final String BROKER = "broker-";
+
+    private final HistoryIndex history;
+    private final FollowerTracker tracker;
+    private final Supplier<TraceSummary> reading;
+
+    /** Follows the next read of the trace, which another checker may start. */
+    public FollowerCheck(HistoryIndex history, TraceFile trace) {
+        this.history = history;
+        List<String> partitions = history.cluster().partitions().stream()
+                .filter(name -> !name.startsWith("__"))
+                .toList();
+        tracker = new FollowerTracker(history, partitions, (_, _) -> ReplicaListener.NONE, List.of());
+        reading = trace.readLater(tracker);
+    }
+
+    public void check(RunEvidence run, Report report) {
+        Followers followers = tracker.finish(summary());
+        report.add(followers);
+        if (history.expectations().complete()) {
+            history.expectations()
+                    .progress()
+                    .followersMs()
+                    .forEach((limit, byNode) -> check(followers, limit, byNode, report));
+        }
+        steps(StepEvent.Waited.class)
+                .flatMap(wait -> wait.followers().stream())
+                .distinct()
+                .forEach(awaited -> followers.disturbed().stream()
+                        .filter(result ->
+                                result.partition().equals(awaited.partition()) && result.broker() == awaited.broker())
+                        .findFirst()
+                        .or(() -> followers.broker(awaited.broker()))
+                        .ifPresent(result -> report.add(new UnknownReason(
+                                UnknownReason.Kind.STATE_NOT_REACHED, FollowerText.describe(result)))));
+    }
+
+    private TraceSummary summary() {
+        try {
+            return reading.get();
+        } catch (HistoryException e) {
+            return TraceSummary.absent(String.valueOf(e.getMessage())); // the check of the invariants reports it
+        }
+    }
+
+    private <T extends StepEvent> Stream<T> steps(Class<T> type) {
+        return history.faults().notes().steps().values().stream()
+                .filter(type::isInstance)
+                .map(type::cast);
+    }
+
+    private void check(Followers followers, FollowerLimit limit, Map<String, Long> byNode, Report report) {
+        Map<Integer, Long> byBroker = new HashMap<>();
+        byNode.forEach((node, ms) -> {
+            List<Integer> ids = brokers(node);
+            ids.forEach(id -> byBroker.merge(id, ms, Math::min));
+            if (ids.isEmpty() && !node.equals(FollowerLimit.ALL)) {
+                unmeasured(
+                        report, limit.key() + " could not be measured: the name " + node + " was bound to no broker");
+            }
+        });
+        long suspendedNanos = history.faults().notes().harnessPauses().stream()
+                .mapToLong(pause -> pause.to() - pause.from())
+                .sum();
+        FollowerLimitResult result = FollowerLimitResult.of(
+                followers,
+                limit,
+                Optional.ofNullable(byNode.get(FollowerLimit.ALL)),
+                byBroker,
+                TimeUnit.NANOSECONDS.toMillis(suspendedNanos));
+        report.compared(Guarantee.AVAILABILITY, result.compared(), "follower", "%s within " + limit.key());
+        result.unmeasured().forEach(reason -> unmeasured(report, reason));
+        AnomalyKind kind = switch (limit) {
+            case LAG -> AnomalyKind.FOLLOWER_LAG;
+            case OUT_OF_ISR -> AnomalyKind.OUT_OF_ISR;
+            case CATCH_UP -> AnomalyKind.SLOW_CATCH_UP;
+        };
+        Ruling ruling = history.cluster()
+                .incarnations()
+                .outOfMemory()
+                .map(Ruling::undecided)
+                .orElse(Ruling.FORBIDDEN);
+        result.exceeded().forEach((broker, text) -> {
+            long nanos = followers.broker(broker).orElseThrow().bottlenecks().stream()
+                    .mapToLong(first -> TimeUnit.MILLISECONDS.toNanos(first.fromMs()))
+                    .findFirst()
+                    .orElse(history.times().lastTime());
+            report.add(Anomaly.of(kind, ruling, BROKER + broker, () -> text, 0).aloneAt(nanos));
+        });
+    }
+
+    /** Returns the brokers of an id, or of a name of the scenario. */
+    private List<Integer> brokers(String node) {
+        return node.matches("\\d{1,9}")
+                ? List.of(Integer.valueOf(node))
+                : steps(StepEvent.NameBound.class)
+                        .filter(bound -> bound.name().equals(node))
+                        .flatMap(bound -> bound.nodes().stream())
+                        .filter(name -> name.matches(BROKER + "\\d{1,9}"))
+                        .map(name -> Integer.valueOf(name.substring(BROKER.length())))
+                        .toList();
+    }
+
+    private static void unmeasured(Report report, String reason) {
+        report.add(new UnknownReason(UnknownReason.Kind.LIMIT_NOT_MEASURED, reason));
+    }
+}

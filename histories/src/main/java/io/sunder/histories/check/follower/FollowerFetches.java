@@ -1,0 +1,129 @@
+package io.sunder.histories.check.follower;
+
+import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.FetchApi.Position;
+import io.sunder.histories.trace.MessageBody;
+import io.sunder.histories.trace.MessageDelivery;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TracedBatch;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Pairs the Fetch requests of followers with their responses, and passes them to the replicas that they concern. */
+final class FollowerFetches {
+    private record FetcherId(String from, String to, String clientId) {}
+
+    private record Member(FollowedPartition partition, FollowedReplica replica, Position position) {}
+
+    /** One thread of a follower. It has one request at a time, so the next one ends the last exchange. */
+    private static final class Fetcher {
+        private List<Member> members = List.of();
+        private @Nullable FetchExchange open;
+
+        /** The sequence number of the message whose response or delivery comes next. */
+        private long awaited;
+    }
+
+    private final Function<String, @Nullable FollowedPartition> partitions;
+    private final Map<FetcherId, Fetcher> fetchers = new HashMap<>();
+    private final Map<Long, Fetcher> waiting = new HashMap<>();
+    private boolean any;
+
+    FollowerFetches(Function<String, @Nullable FollowedPartition> partitions) {
+        this.partitions = partitions;
+    }
+
+    /** Returns whether a follower has fetched one of the partitions. */
+    boolean any() {
+        return any;
+    }
+
+    void requested(TraceMessage request, FetchApi.Request body) {
+        Fetcher fetcher = fetchers.computeIfAbsent(
+                new FetcherId(request.from(), request.to(), request.clientId()), _ -> new Fetcher());
+        end(fetcher, request.timeNanos());
+        for (Member member : fetcher.members) {
+            if (!body.concerns(member.position.partition())) {
+                member.replica.leftOut();
+            }
+        }
+        int follower = request.fromNode();
+        int leader = request.toNode();
+        FetchExchange exchange = new FetchExchange(request);
+        List<Member> members = new ArrayList<>();
+        for (Position position : body.partitions()) {
+            FollowedPartition partition = partitions.apply(position.partition());
+            if (partition != null) {
+                if (position.currentLeaderEpoch() >= 0) {
+                    partition.elect(leader, position.currentLeaderEpoch(), request.timeNanos());
+                }
+                FollowedReplica replica = partition.replica(follower);
+                members.add(new Member(partition, replica, position));
+                partition.running(follower, request.timeNanos(), request.timeNanos());
+                if (partition.isLedBy(leader)) {
+                    replica.requested(exchange, position, partition.firstEpoch());
+                }
+                any = true;
+            }
+        }
+        fetcher.members = members;
+        fetcher.open = exchange;
+        await(fetcher, request);
+    }
+
+    private void await(Fetcher fetcher, TraceMessage message) {
+        fetcher.awaited = message.sequence();
+        waiting.put(message.sequence(), fetcher);
+    }
+
+    void responded(TraceMessage response, FetchApi.Response body) {
+        Fetcher fetcher = waiting.remove(response.request());
+        if (fetcher == null || fetcher.open == null) {
+            return;
+        }
+        FetchExchange exchange = fetcher.open;
+        exchange.respond(response, body);
+        for (FetchApi.Result result : body.partitions()) {
+            FollowedPartition partition = partitions.apply(result.partition());
+            if (partition != null
+                    && partition.isLedBy(response.fromNode())
+                    && result.error().equals(MessageBody.NO_ERROR)) {
+                long end = result.highWatermark();
+                for (TracedBatch batch : result.batches()) {
+                    partition.log.placed(batch.checksum(), batch.baseOffset());
+                    end = Math.max(end, batch.lastOffset() + 1);
+                }
+                partition.log.had(end, response.timeNanos());
+                partition.served(result.logStartOffset(), response.timeNanos());
+            }
+        }
+        await(fetcher, response);
+        if (exchange.isDelivered()) {
+            end(fetcher, response.timeNanos());
+        }
+    }
+
+    void delivered(MessageDelivery delivery) {
+        Fetcher fetcher = waiting.get(delivery.message());
+        if (fetcher != null && fetcher.open != null && delivery.delivered()) {
+            fetcher.open.passedOn(delivery.timeNanos());
+            if (fetcher.open.isDelivered()) {
+                end(fetcher, delivery.timeNanos());
+            }
+        }
+    }
+
+    private void end(Fetcher fetcher, long nanos) {
+        FetchExchange exchange = fetcher.open;
+        if (exchange != null) {
+            fetcher.open = null;
+            waiting.remove(fetcher.awaited);
+            fetcher.members.forEach(
+                    member -> member.replica.ended(exchange, member.position, member.partition.leader(), nanos));
+        }
+    }
+}
