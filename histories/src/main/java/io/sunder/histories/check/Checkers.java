@@ -47,6 +47,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.SendWindows;
 import io.sunder.histories.check.invariant.InvariantCheck;
+import io.sunder.histories.check.outage.OutageCheck;
 import io.sunder.histories.check.replica.LogStructure;
 import io.sunder.histories.check.replica.ReplicaAgreement;
 import io.sunder.histories.check.replica.ReplicaRegressions;
@@ -260,11 +261,13 @@ final class Checkers {
         Report report = new Report(history, maxExamples, filter);
         InvariantCheck invariants = new InvariantCheck(history, trace);
         FollowerCheck followers = new FollowerCheck(history, trace);
+        OutageCheck outages = new OutageCheck(run);
         WitnessCheck witness = new WitnessCheck(run);
         OF_THE_RUN.forEach(entry -> entry.run(run, "", report));
         entry("the witness of the workload", witness::check, Guarantee.values()).run(run, "", report);
         entry("replication invariants", invariants::check, REPLICATION).run(run, "", report);
         entry("followers", followers::check, AVAILABILITY).run(run, "", report);
+        entry("the causes of outages", outages::check, AVAILABILITY).run(run, "", report);
         // The operations in an application's history are Sunder's own: its input, and its queries.
         boolean application = hasApplication(history);
         if (!application) {
@@ -340,6 +343,7 @@ final class Checkers {
                     .forEach(guarantee -> report.untested(guarantee, "positions in the log", why));
         }
         report.add(UsedSettings.ofSends(history, index, partition.evidence()::survived));
+        PartitionImpacts impacts = PartitionImpacts.of(history, number);
         report.add(new PartitionSummary(
                 index.name(),
                 IncompleteReads.incompleteRead(history, number),
@@ -359,6 +363,7 @@ final class Checkers {
                 index.groupDeliveries(),
                 lastReadNanos,
                 DumpCoverage.of(index.name(), index.replicas().dumpedLogs()),
-                PartitionImpacts.of(history, number)));
+                impacts.byPeriod(),
+                impacts.outages()));
     }
 }

@@ -153,7 +153,7 @@ public final class HistoryCheck {
         for (PartitionSummary partition : result.partitions()) {
             partition.availability().ifPresent(found -> availability.put(partition.name(), found));
         }
-        List<FaultImpact> impacts = ImpactTable.of(history, result.partitions());
+        List<FaultImpact> impacts = ImpactTable.of(history, result);
         List<Warning> warnings = warnings(history);
         result.clients()
                 .flatMap(ClientCoverage::warning)
@@ -179,6 +179,9 @@ public final class HistoryCheck {
                 history.faults().all().stream().map(RecordedFault::summary).toList(),
                 impacts,
                 availability,
+                result.outages().stream()
+                        .filter(outage -> outage.ms() > history.unavailableLimitMs())
+                        .toList(),
                 history.unavailableLimitMs(),
                 Stream.concat(recordedWarnings(history), warnings.stream().map(Warning::text))
                         .toList(),

@@ -46,7 +46,9 @@ public final class ImpactText {
                         .map(isr ->
                                 isr.ms().isPresent() ? time((double) isr.ms().getAsLong()) : "never")
                         .orElse(NONE),
-                row.longestOutage().flatMap(Downtime::reason).orElse(""));
+                row.longestOutage()
+                        .flatMap(outage -> outage.reason().map(reason -> outage.partition() + ": " + reason))
+                        .orElse(""));
     }
 
     /** Returns the table with aligned columns, as one line for the titles and one for each row. */

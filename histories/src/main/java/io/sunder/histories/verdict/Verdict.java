@@ -36,6 +36,7 @@ import java.util.OptionalLong;
  * @param faults the faults of the run, in order of injection
  * @param impacts what the time without faults and each fault have cost; empty if the history has no sends with times
  * @param availability the unavailability of each partition with attempted sends, by partition name
+ * @param outages the outages that are longer than {@code unavailableLimitMs}, with their causes, by time
  * @param unavailableLimitMs the length in milliseconds above which a partition's unavailability window is listed
  * @param warnings caveats about the history, for example an incomplete last line
  * @param provenance what was tested; empty if the history does not say
@@ -62,6 +63,7 @@ public record Verdict(
         List<FaultSummary> faults,
         List<FaultImpact> impacts,
         Map<String, Availability> availability,
+        List<Outage> outages,
         long unavailableLimitMs,
         List<String> warnings,
         Optional<Provenance> provenance,
@@ -207,6 +209,7 @@ public record Verdict(
         faults = List.copyOf(faults);
         impacts = List.copyOf(impacts);
         availability = Collections.unmodifiableMap(new LinkedHashMap<>(availability));
+        outages = List.copyOf(outages);
         warnings = List.copyOf(warnings);
         riskySettings = List.copyOf(riskySettings);
         cleanedRecords = Collections.unmodifiableMap(new LinkedHashMap<>(cleanedRecords));

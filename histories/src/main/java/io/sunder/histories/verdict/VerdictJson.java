@@ -104,6 +104,7 @@ public final class VerdictJson {
         if (!verdict.followers().equals(Followers.NONE)) {
             node.set("followers", StrictJson.MAPPER.valueToTree(verdict.followers()));
         }
+        verdict.outages().forEach(outage -> node.withArrayProperty("outages").add(outage(outage)));
         verdict.witness()
                 .ifPresent(
                         found -> node.putObject("witness").put(found.witness().json(), found.count()));
@@ -295,6 +296,11 @@ public final class VerdictJson {
         if (verdict.isSimulated()) {
             node.put("note", FaultImpact.SIMULATED);
         }
+    }
+
+    /** Returns an outage with the fields of its record, and its {@code reason}. */
+    public static ObjectNode outage(Outage outage) {
+        return StrictJson.MAPPER.<ObjectNode>valueToTree(outage).put("reason", outage.reason());
     }
 
     private static void availability(ObjectNode node, Availability value) {

@@ -181,7 +181,7 @@ class FaultImpactTest {
         assertThat(rows).extracting(FaultImpact::label).containsExactly("no fault", "f1 (kill), f2 (pause)");
         FaultImpact row = rows.get(1);
         assertThat(row.writeOutage().orElseThrow().ms()).isBetween(9_900L, 11_100L);
-        assertThat(row.writeOutage().orElseThrow().reason()).contains("a had no leader");
+        assertThat(row.writeOutage().orElseThrow().reason()).contains("there is no leader");
         assertThat(row.failedSends()).isEqualTo(2);
         assertThat(row.writtenAnyway()).isEqualTo(1);
         assertThat(row.isr().orElseThrow().ms()).hasValue(3000);

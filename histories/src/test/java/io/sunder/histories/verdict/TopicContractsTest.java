@@ -28,6 +28,7 @@ class TopicContractsTest {
             List.of(),
             List.of(),
             Map.of(),
+            List.of(),
             1000,
             List.of(),
             Optional.empty(),

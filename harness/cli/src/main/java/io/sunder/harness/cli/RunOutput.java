@@ -118,7 +118,7 @@ public final class RunOutput {
                 sequel.add(Rank.IMPORTANT, "evidence", String.join("; ", evidence));
             }
         });
-        NextCommands.addForRun(sequel, run, verdict.leading().isPresent());
+        NextCommands.addForRun(sequel, run, NextCommands.isExplainable(verdict));
         return sequel;
     }
 }

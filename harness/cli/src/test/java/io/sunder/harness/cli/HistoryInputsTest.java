@@ -59,6 +59,25 @@ class HistoryInputsTest {
     @TempDir
     private Path folder;
 
+    @Test
+    void explainTellsAnOutageIfThereIsNoAnomaly() throws IOException {
+        write("valid.jsonl", VALID);
+        write("slow.jsonl", Files.readString(Path.of("../../histories/examples/short-outage.jsonl")));
+
+        sunder("explain ~slow.jsonl").expect(ExitCode.VALID);
+        assertThat(verdicts(sunder("explain ~slow.jsonl --outage 1 --json")))
+                .singleElement()
+                .satisfies(story -> {
+                    assertThat(story.at("/outage/ms").asLong()).isEqualTo(3_000);
+                    assertThat(story.at("/outage/causes/0/cause/is").asString()).isEqualTo("not-known");
+                    assertThat(story.get("story")).hasSize(2);
+                });
+        sunder("explain ~slow.jsonl --outage 2").expect(ExitCode.USAGE, "fewer than 2 outages");
+        sunder("explain ~slow.jsonl --outage 0").expect(ExitCode.USAGE, "counts from 1");
+        sunder("explain ~slow.jsonl --anomaly lost-write").expect(ExitCode.USAGE, "no lost-write");
+        sunder("explain ~valid.jsonl").expect(ExitCode.USAGE, "has no violation");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", " --contract acks=1", " --contract a:retention.ms=1"})
     void logsAreMergedAsByAnImport(String options) throws IOException {

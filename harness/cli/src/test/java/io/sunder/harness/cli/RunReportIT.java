@@ -189,8 +189,8 @@ class RunReportIT {
     }
 
     @Test
-    void namesTheFaultAndTheReasonOfAnOutage() {
+    void namesTheCauseOfAnOutage() {
         assertThat(browser.one("#outages").getDomProperty("textContent"))
-                .contains("kill broker-1", "the ISR of orders-0 was below min.insync.replicas");
+                .contains("no writes", "orders-0", "the ISR is below its minimum");
     }
 }

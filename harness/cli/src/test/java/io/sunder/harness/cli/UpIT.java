@@ -130,7 +130,7 @@ class UpIT {
             assertEquals(0, ended.exitCode(), ended.output());
             String end = ended.output().substring(ended.output().lastIndexOf("VALID"));
             assertThat(end.lines().count()).as("one screen:%n%s", end).isLessThanOrEqualTo(24);
-            assertThat(end).contains("check latest --verbose");
+            assertThat(end).containsAnyOf("check latest --verbose", "explain latest");
         }
     }
 

@@ -7,7 +7,7 @@ package io.sunder.harness.report;
  * @param rest the options, each after a space
  */
 public record NextCommand(String why, String verb, String rest) {
-    /** The first command for an invalid run. */
+    /** The first command for a run with a violation or an outage. */
     public static final NextCommand EXPLAIN = new NextCommand("what happened, step by step", "explain", "");
 
     /** The command that prints what the summary omits. */

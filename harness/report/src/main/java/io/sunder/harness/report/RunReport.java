@@ -231,9 +231,10 @@ public final class RunReport {
                 .limit(1);
         var operations = verdict.operations().entrySet().stream()
                 .map(entry -> Map.of("f", entry.getKey(), "counts", entry.getValue()));
-        List<Outage> outages = Outage.all(verdict, faults, index);
-        if (outages.size() == Outage.MAX_LISTED) {
-            omissions.add("Only the longest " + HtmlTemplates.grouped(Outage.MAX_LISTED) + " outages are listed.");
+        List<ReportOutage> outages = ReportOutage.all(verdict);
+        if (outages.size() == ReportOutage.MAX_LISTED) {
+            omissions.add(
+                    "Only the longest " + HtmlTemplates.grouped(ReportOutage.MAX_LISTED) + " outages are listed.");
         }
         var longestOutage = outages.stream().max(Comparator.comparingDouble(outage -> outage.to() - outage.from()));
 
@@ -415,7 +416,7 @@ public final class RunReport {
 
     private List<NextCommand> commands(boolean hasRunDirectory) {
         List<NextCommand> commands = new ArrayList<>();
-        if (verdict.outcome() == Outcome.INVALID) {
+        if (verdict.outcome() == Outcome.INVALID || !verdict.outages().isEmpty()) {
             commands.add(showing(NextCommand.EXPLAIN));
         }
         violationExamples()
@@ -463,7 +464,7 @@ public final class RunReport {
     }
 
     /** Returns the data for the scripts. */
-    private Map<String, Object> data(List<Outage> outages) throws IOException {
+    private Map<String, Object> data(List<ReportOutage> outages) throws IOException {
         Map<String, Object> data = series.json();
         index.header()
                 .flatMap(HistoryHeader::started)

@@ -19,31 +19,40 @@ import io.sunder.histories.history.event.FaultEvent.Wording;
 import io.sunder.histories.history.event.QuorumEvent;
 import io.sunder.histories.history.event.StepEvent;
 import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.FaultImpact;
+import io.sunder.histories.verdict.Outage;
+import io.sunder.histories.verdict.OutageText;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Tells what happened in a run: the faults and their heals, and what Kafka did. All times are those of the history. A
- * long timeline is summarized: first similar changes share a line, then the changes between two faults are only
- * counted unless they surround the first finding, and at last only the lines that lead up to the first finding remain.
+ * Tells what happened in a run: the faults and their heals, what Kafka did, and the outages. All times are those of the
+ * history. A long timeline is summarized: first similar changes share a line, then the changes between two faults are
+ * only counted unless they surround the first finding, and at last only the lines that lead up to the first finding
+ * remain. Of many outages, the longest remain.
  */
 public final class TerminalTimeline {
     static final int MAX_ENTRIES = 24;
+    static final int MAX_OUTAGES = 6;
 
     private static final int MAX_INITIAL_PARTITIONS = 3;
     private static final int ENTRIES_AFTER_FINDING = 6;
@@ -52,11 +61,15 @@ public final class TerminalTimeline {
     /** Changes that begin within this time may share a line. */
     private static final long TOGETHER_NANOS = 1_000_000_000;
 
+    /** An outage begins with the last success, which may precede the fault that ends the successes by this much. */
+    private static final long BEFORE_FAULT_NANOS = 250_000_000;
+
     /** The origin of an entry. */
     enum Label {
         FAULT(Colour.YELLOW),
         HEAL(Colour.GREEN),
         WAIT(Colour.RED),
+        OUTAGE(Colour.RED),
         KAFKA(Colour.PLAIN),
         APP(Colour.PLAIN),
         NONE(Colour.PLAIN);
@@ -83,9 +96,14 @@ public final class TerminalTimeline {
     private final Map<String, String> names = new HashMap<>();
 
     TerminalTimeline(HistoryIndex history) {
+        this(history, ReplicationChange.all(history));
+    }
+
+    /** Creates a timeline with only some of the changes in replication. */
+    TerminalTimeline(HistoryIndex history, List<ReplicationChange> changes) {
         this.history = history;
         this.cluster = history.cluster();
-        this.changes = ReplicationChange.all(history);
+        this.changes = changes;
         history.faults().all().forEach(this::addFault);
         history.faults().notes().steps().forEach(this::addStep);
         addExits();
@@ -99,16 +117,73 @@ public final class TerminalTimeline {
     public static void print(HistoryIndex history, Verdict verdict, Console console) {
         TerminalTimeline timeline = new TerminalTimeline(history);
         List<Entry> entries = console.isVerbose() ? timeline.complete() : timeline.summarized(firstFinding(verdict));
-        if (!entries.isEmpty()) {
+        List<Entry> outages =
+                timeline.outages(verdict.outages(), console.isVerbose() ? Integer.MAX_VALUE : MAX_OUTAGES);
+        if (!entries.isEmpty() || !outages.isEmpty()) {
             console.print("");
         }
-        for (Entry entry : entries) {
-            String label =
-                    entry.label == Label.NONE ? "..." : entry.label.name().toLowerCase(Locale.ROOT);
-            String line = String.format(Locale.ROOT, "%8s  %-5s  %s", Extent.seconds(entry.nanos), label, entry.text);
-            WordWrap.lines(Printable.line(line), console.width(), TEXT_COLUMN)
-                    .forEach(row -> console.print(entry.label.colour.of(row)));
+        timeline.print(Stream.concat(entries.stream(), outages.stream()).toList(), console.width(), console::print);
+    }
+
+    /**
+     * Prints entries by time. Nodes have the scenario's names, but a name is not repeated where that would take another
+     * row.
+     */
+    void print(List<Entry> entries, int width, Consumer<Console.ScreenLine> out) {
+        Set<String> given = new HashSet<>();
+        for (Entry entry :
+                entries.stream().sorted(Comparator.comparingLong(Entry::nanos)).toList()) {
+            // The description of a wait has the names.
+            String named = entry.label == Label.WAIT ? entry.text : TargetText.named(entry.text, names);
+            List<String> used = names.values().stream()
+                    .filter(name -> named.contains("(" + name + ")"))
+                    .toList();
+            List<String> rows = rows(entry, named, width);
+            List<String> plain = rows(entry, entry.text, width);
+            boolean isNew = given.addAll(used);
+            ((isNew || rows.size() == plain.size()) ? rows : plain)
+                    .forEach(row -> out.accept(entry.label.colour.of(row)));
         }
+    }
+
+    private static List<String> rows(Entry entry, String text, int width) {
+        String label = entry.label == Label.NONE ? "..." : entry.label.name().toLowerCase(Locale.ROOT);
+        String line = String.format(Locale.ROOT, "%8s  %-6s %s", Extent.seconds(entry.nanos), label, text);
+        return WordWrap.lines(Printable.line(line), width, TEXT_COLUMN);
+    }
+
+    /** Returns an entry for each of the longest groups of outages, and one for all others. */
+    List<Entry> outages(List<Outage> outages, int limit) {
+        List<OutageText.Group> groups = new ArrayList<>(OutageText.grouped(outages));
+        groups.sort(Comparator.comparingLong(group -> -group.longest().ms()));
+        List<Entry> entries = new ArrayList<>();
+        groups.stream()
+                .limit(limit)
+                .forEach(group -> entries.add(new Entry(outageNanos(group.fromMs()), Label.OUTAGE, group.describe())));
+        if (groups.size() > limit) {
+            List<OutageText.Group> others = groups.subList(limit, groups.size());
+            long firstMs =
+                    others.stream().mapToLong(OutageText.Group::fromMs).min().orElseThrow();
+            entries.add(new Entry(
+                    outageNanos(firstMs),
+                    Label.NONE,
+                    counted(others.size(), "more outage") + " from here on, of up to "
+                            + FaultImpact.time(
+                                    (double) others.getFirst().longest().ms()) + "; --verbose shows all"));
+        }
+        entries.sort(Comparator.comparingLong(Entry::nanos));
+        return entries;
+    }
+
+    /** Returns the time at which an outage is listed: its start, or that of a fault which follows at once. */
+    long outageNanos(long fromMs) {
+        long nanos = TimeUnit.MILLISECONDS.toNanos(fromMs);
+        return events.stream()
+                .filter(event -> event.label == Label.FAULT)
+                .mapToLong(Entry::nanos)
+                .filter(fault -> fault >= nanos && fault - nanos <= BEFORE_FAULT_NANOS)
+                .max()
+                .orElse(nanos);
     }
 
     /** Returns when the leading finding came about, if that is known. */
@@ -314,9 +389,6 @@ public final class TerminalTimeline {
     private List<Entry> withEvents(List<List<Entry>> ofChanges) {
         return Stream.concat(events.stream(), ofChanges.stream().flatMap(List::stream))
                 .sorted(Comparator.comparingLong(Entry::nanos))
-                .map(entry -> entry.label == Label.WAIT // its description has the names
-                        ? entry
-                        : new Entry(entry.nanos, entry.label, TargetText.named(entry.text, names)))
                 .toList();
     }
 }

@@ -3,6 +3,8 @@
 
 const FAULT_CATEGORIES = {network: 'network', process: 'kill or stop', timing: 'pause or clock', disk: 'disk', admin: 'election or other'};
 
+const describeOutage = ({key, what, length, why}) => `${key && key + ': '}${what} for ${length}; ${why}`;
+
 class Lanes {
   constructor(timeline) {
     this.timeline = timeline;
@@ -83,7 +85,7 @@ class Lanes {
   }
 
   partition({key, states, requests}) {
-    const outages = report.data.outages.filter(outage => outage.key === key);
+    const outages = report.data.outages.filter(outage => outage.key === key || !outage.key);
     if (states.length) {
       const leaders = this.timeline.lane('Leader', 'first');
       for (const period of this.periods(states, ([, leader, epoch]) => [leader, epoch])) {
@@ -105,9 +107,8 @@ class Lanes {
     }
     this.pack('ISR requests', requests.map(([from, broker, isr]) => ({from, broker, short: 'ISR ' + isr})), 2, (requestLane, item) =>
       this.timeline.bar(requestLane, item, [item.short], `broker-${item.broker} requests ${item.short} for ${key} at ${seconds(item.from)}`, brokerColour(item.broker)));
-    const outageLane = outages.length && this.timeline.lane('Outages');
-    outages.forEach(outage => this.timeline.bar(outageLane, outage, [`no writes for ${outage.length}`, outage.length],
-      `${key}: outage of ${outage.length}; ${outage.why}`, 'faint', 'absent outage'));
+    this.pack('Outages', outages.map(outage => ({...outage, short: outage.length})), 3, (outageLane, outage) =>
+      this.timeline.bar(outageLane, outage, [`${outage.what} for ${outage.length}`, outage.length], describeOutage(outage), 'faint', 'absent outage'));
   }
 
   /** Draws the state of each node, when it considered itself the leader of the partition, and its truncations. */
@@ -165,6 +166,6 @@ class Lanes {
       this.timeline.bar(lane, period, [describeState(period.state), describeState([0, leader, -1, []])],
         `${key} from ${seconds(period.from)}: ${describeState(period.state)}`, brokerColour(leader), leader < 0 ? 'absent' : 'tinted');
     }
-    outages.forEach(outage => this.timeline.bar(lane, outage, [], `${key}: outage of ${outage.length}; ${outage.why}`, 'faint', 'underline'));
+    outages.forEach(outage => this.timeline.bar(lane, outage, [], describeOutage(outage), 'faint', 'underline'));
   }
 }

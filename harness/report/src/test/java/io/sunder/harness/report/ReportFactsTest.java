@@ -135,7 +135,7 @@ class ReportFactsTest {
     }
 
     @Test
-    void anElectionIsAnInstantAndDoesNotExplainALaterOutage() {
+    void anElectionIsAnInstantAndNoUnrelatedFaultExplainsAnOutage() {
         assertThat(ReportFault.all(index))
                 .extracting(fault -> fault.kind() + " " + fault.span())
                 .containsExactly(
@@ -144,9 +144,7 @@ class ReportFactsTest {
                         .valueStream()
                         .filter(outage -> outage.path("from").asInt() > 17_000))
                 .singleElement()
-                .satisfies(outage -> assertThat(outage.path("why").asString())
-                        .contains("pause broker-2")
-                        .doesNotContain("elect"));
+                .satisfies(outage -> assertThat(outage.path("why").asString()).contains("not known"));
     }
 
     @Test

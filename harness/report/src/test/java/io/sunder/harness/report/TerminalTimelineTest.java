@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.report.TerminalTimeline.Entry;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.Outage;
+import io.sunder.histories.verdict.OutageCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +53,12 @@ class TerminalTimelineTest {
 
     private TerminalTimeline timeline() throws IOException {
         return new TerminalTimeline(HistoryIndex.of(Files.write(folder.resolve("history.jsonl"), events)));
+    }
+
+    private static List<String> printed(TerminalTimeline timeline, List<Entry> entries, int width) {
+        List<String> rows = new ArrayList<>();
+        timeline.print(entries, width, row -> rows.add(row.text().strip()));
+        return rows;
     }
 
     private static List<String> lines(List<Entry> entries) {
@@ -101,11 +110,44 @@ class TerminalTimelineTest {
                 "wait",
                 "'phase':'note','nanos':1,'reached':false,'description':'broker 2 (slow) never led'");
 
-        assertThat(lines(timeline().complete()))
+        TerminalTimeline timeline = timeline();
+
+        assertThat(printed(timeline, timeline.complete(), 80))
                 .containsExactly(
-                        "0 KAFKA broker 1 leads a-0",
-                        "1000 KAFKA brokers 2 (slow) and 3 leave the ISR of a-0 (now 1)",
-                        "9000 WAIT broker 2 (slow) never led");
+                        "0.0 s  kafka  broker 1 leads a-0",
+                        "1.0 s  kafka  brokers 2 (slow) and 3 leave the ISR of a-0 (now 1)",
+                        "9.0 s  wait   broker 2 (slow) never led");
+    }
+
+    @Test
+    void aNameIsNotRepeatedWhereThatTakesAnotherRow() throws IOException {
+        event(500, "nemesis", "name", "'phase':'note','name':'slow','role':'follower(a-0)','nodes':['broker-2']");
+        Entry entry = new Entry(0, TerminalTimeline.Label.KAFKA, "broker 2 joins the ISR");
+
+        assertThat(printed(timeline(), List.of(entry, entry), 40))
+                .containsExactly(
+                        "0.0 s  kafka  broker 2 (slow) joins", "the ISR", "0.0 s  kafka  broker 2 joins the ISR");
+    }
+
+    @Test
+    void theLongestOutagesAreListedAndFollowTheirFault() throws IOException {
+        fault(90_100, "begin", "");
+        List<Outage> outages = LongStream.rangeClosed(1, 9)
+                .mapToObj(i -> new Outage(
+                        Outage.Kind.WRITES,
+                        "a-0",
+                        10_000 * i,
+                        11_000 * i,
+                        1_000 * i,
+                        OptionalLong.empty(),
+                        List.of(new Outage.Part(new OutageCause.NoLeader(), 10_000 * i, 1_000 * i, 0))))
+                .toList();
+
+        assertThat(lines(timeline().outages(outages, 2)))
+                .containsExactly(
+                        "10000 NONE 7 more outages from here on, of up to 7.0 s; --verbose shows all",
+                        "80000 OUTAGE no writes to a-0 for 8.0 s: there is no leader",
+                        "90100 OUTAGE no writes to a-0 for 9.0 s: there is no leader");
     }
 
     @Test

@@ -158,6 +158,7 @@ public final class SyntheticRun {
                 verdict.faults(),
                 List.of(),
                 verdict.availability(),
+                List.of(),
                 verdict.unavailableLimitMs(),
                 verdict.warnings(),
                 verdict.provenance(),

@@ -52,6 +52,7 @@ class GradedRunTest {
                 base.faults(),
                 List.of(),
                 Map.of("orders-0", availability),
+                List.of(),
                 base.unavailableLimitMs(),
                 base.warnings(),
                 Optional.empty(),

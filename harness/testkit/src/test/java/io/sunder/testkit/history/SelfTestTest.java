@@ -56,6 +56,7 @@ class SelfTestTest {
                 verdict.faults(),
                 List.of(),
                 verdict.availability(),
+                List.of(),
                 verdict.unavailableLimitMs(),
                 verdict.warnings(),
                 Optional.empty(),

@@ -7,10 +7,10 @@ import io.sunder.histories.verdict.ApplicationSummary;
 import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.DurabilitySettings;
 import io.sunder.histories.verdict.FaultImpact;
-import io.sunder.histories.verdict.FaultImpact.Downtime;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Followers;
 import io.sunder.histories.verdict.GuaranteeResult.Gap;
+import io.sunder.histories.verdict.Outage;
 import io.sunder.histories.verdict.Plurals;
 import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.RiskySetting;
@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * machines as JSON.
  *
  * @param findings one entry for each kind, class and role, in report order
+ * @param outages those of the partitions and of the controller quorum, with their causes, by time
  */
 public record CheckResult(
         List<Findings> findings,
@@ -36,6 +37,7 @@ public record CheckResult(
         List<Untested> untested,
         RecordCounts records,
         List<PartitionSummary> partitions,
+        List<Outage> outages,
         Optional<ClientCoverage> clients,
         Optional<ApplicationSummary> application,
         Optional<WitnessCount> witness,
@@ -78,6 +80,7 @@ public record CheckResult(
      * @param lastReadNanos the time of the last read of a record that no final read has verified, if there is one
      * @param dumps present if the history has dumps of the partition's replicas
      * @param impacts one for each period with an outage or a failed send that was written
+     * @param outages those that exceed the limit of the history, still without their causes
      */
     public record PartitionSummary(
             String name,
@@ -90,20 +93,16 @@ public record CheckResult(
             long groupDeliveries,
             Optional<Long> lastReadNanos,
             Optional<DumpCoverage> dumps,
-            List<PartitionImpact> impacts) {}
+            List<PartitionImpact> impacts,
+            List<Outage> outages) {}
 
     /**
      * One partition's part of a {@link FaultImpact}.
      *
      * @param period the position among the {@link FaultPeriods}
-     * @param readingGroup the group that has waited during the read outage
      */
     public record PartitionImpact(
-            int period,
-            Optional<Downtime> writeOutage,
-            Optional<Downtime> readOutage,
-            Optional<String> readingGroup,
-            long writtenAnyway) {}
+            int period, Optional<Outage> writeOutage, Optional<Outage> readOutage, long writtenAnyway) {}
 
     /** Merges the results of different checkers, partitions or passes. Examples keep the order of the parts. */
     public static CheckResult merge(Collection<CheckResult> parts) {
@@ -114,6 +113,7 @@ public record CheckResult(
                 all(parts, CheckResult::untested).distinct().toList(),
                 parts.stream().map(CheckResult::records).reduce(RecordCounts.NONE, RecordCounts::plus),
                 all(parts, CheckResult::partitions).toList(),
+                all(parts, CheckResult::outages).toList(),
                 parts.stream().flatMap(part -> part.clients.stream()).findFirst(),
                 parts.stream().flatMap(part -> part.application.stream()).findFirst(),
                 parts.stream().flatMap(part -> part.witness.stream()).findFirst(),
@@ -135,6 +135,7 @@ public record CheckResult(
                 untested,
                 records,
                 partitions,
+                outages,
                 clients,
                 application,
                 witness,
@@ -154,6 +155,7 @@ public record CheckResult(
                 untested,
                 records,
                 partitions,
+                outages,
                 clients,
                 application,
                 witness,

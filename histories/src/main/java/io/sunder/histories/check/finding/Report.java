@@ -22,6 +22,7 @@ import io.sunder.histories.verdict.Findings.Role;
 import io.sunder.histories.verdict.Followers;
 import io.sunder.histories.verdict.Grounds;
 import io.sunder.histories.verdict.GuaranteeResult.Gap;
+import io.sunder.histories.verdict.Outage;
 import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.RiskySetting;
 import io.sunder.histories.verdict.UnknownReason;
@@ -85,6 +86,7 @@ public final class Report {
     private final List<Comparisons> comparisons = new ArrayList<>();
     private final List<Untested> untested = new ArrayList<>();
     private final List<PartitionSummary> partitions = new ArrayList<>();
+    private final List<Outage> outages = new ArrayList<>();
     private final List<RiskySetting> riskySettings = new ArrayList<>();
     private RecordCounts records = RecordCounts.NONE;
     private DurabilitySettings settings = DurabilitySettings.NONE;
@@ -216,6 +218,10 @@ public final class Report {
         partitions.add(partition);
     }
 
+    public void add(Outage outage) {
+        outages.add(outage);
+    }
+
     public void add(ClientCoverage coverage) {
         clients = Optional.of(coverage);
     }
@@ -298,6 +304,7 @@ public final class Report {
                 List.copyOf(untested),
                 records,
                 List.copyOf(partitions),
+                List.copyOf(outages),
                 clients,
                 application,
                 witness,

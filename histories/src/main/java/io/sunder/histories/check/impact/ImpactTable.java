@@ -1,7 +1,7 @@
 package io.sunder.histories.check.impact;
 
+import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.finding.CheckResult.PartitionImpact;
-import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.impact.SendTotals.Part;
 import io.sunder.histories.check.index.FaultPeriods;
 import io.sunder.histories.check.index.FaultPeriods.Period;
@@ -10,6 +10,7 @@ import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Percentile;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.FaultImpact.Downtime;
+import io.sunder.histories.verdict.Outage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,24 +22,24 @@ import java.util.stream.IntStream;
 public final class ImpactTable {
     private final HistoryIndex history;
     private final Map<Part, SendTotals> sends;
-    private final Map<Integer, PartitionImpact> ofPartitions = new HashMap<>();
+    private final Map<Integer, PartitionImpact> ofPartitions;
+    private final Map<Outage, Outage> explained = new HashMap<>();
 
-    private ImpactTable(HistoryIndex history, List<PartitionSummary> partitions) {
+    private ImpactTable(HistoryIndex history, CheckResult result) {
         this.history = history;
         this.sends = SendTotals.byPart(history);
-        partitions.stream()
-                .flatMap(partition -> partition.impacts().stream())
-                .forEach(impact -> ofPartitions.merge(impact.period(), impact, PartitionImpacts::combine));
+        result.outages().forEach(outage -> explained.put(outage.withCauses(List.of()), outage));
+        this.ofPartitions = PartitionImpacts.combined(result.partitions());
     }
 
     /** Returns the rows. There are none unless the history has sends with times, and omits no operation. */
-    public static List<FaultImpact> of(HistoryIndex history, List<PartitionSummary> partitions) {
+    public static List<FaultImpact> of(HistoryIndex history, CheckResult result) {
         if (!history.expectations().complete()
-                || partitions.stream()
+                || result.partitions().stream()
                         .allMatch(partition -> partition.availability().isEmpty())) {
             return List.of();
         }
-        ImpactTable table = new ImpactTable(history, partitions);
+        ImpactTable table = new ImpactTable(history, result);
         return IntStream.range(
                         FaultPeriods.WITHOUT_FAULTS,
                         history.faultPeriods().all().size())
@@ -68,19 +69,17 @@ public final class ImpactTable {
                 active.acknowledgedPerSecond(),
                 active.failed() + recovery.failed(),
                 impact.map(PartitionImpact::writtenAnyway).orElse(0L),
-                impact.flatMap(PartitionImpact::writeOutage).map(outage -> explained(outage, true, Optional.empty())),
-                impact.flatMap(
-                        found -> found.readOutage().map(outage -> explained(outage, false, found.readingGroup()))),
+                impact.flatMap(PartitionImpact::writeOutage).map(this::downtime),
+                impact.flatMap(PartitionImpact::readOutage).map(this::downtime),
                 period.flatMap(ImpactTable::isrRecovery));
     }
 
-    private Downtime explained(Downtime outage, boolean ofWrites, Optional<String> group) {
-        OutageReasons reasons = new OutageReasons(history, outage.fromMs(), outage.fromMs() + outage.ms());
+    private Downtime downtime(Outage outage) {
         return new Downtime(
                 outage.partition(),
                 outage.fromMs(),
                 outage.ms(),
-                ofWrites ? reasons.ofWrites(outage.partition()) : reasons.ofReads(outage.partition(), group));
+                Optional.ofNullable(explained.get(outage)).map(Outage::reason));
     }
 
     private static Optional<FaultImpact.IsrRecovery> isrRecovery(Period period) {

@@ -67,7 +67,7 @@ public final class OfferedLoad {
         boolean open = load.get().openLoop();
         boolean upperLimit = load.get().upperLimit();
         double withoutFaults = upperLimit ? SHARE_OF_UPPER_LIMIT : FULL_SHARE;
-        List<FaultImpact> rows = ImpactTable.of(history, run.partitions().partitions());
+        List<FaultImpact> rows = ImpactTable.of(history, run.partitions());
         Map<Part, SendTotals> parts = SendTotals.byPart(history);
         for (int i = 0; i < rows.size(); i++) {
             FaultImpact row = rows.get(i);

@@ -1,6 +1,7 @@
 package io.sunder.histories.check.impact;
 
 import io.sunder.histories.check.finding.CheckResult.PartitionImpact;
+import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.ReadDelay.Wait;
@@ -8,17 +9,20 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.SendSlots;
 import io.sunder.histories.check.index.SendSlots.Slot;
 import io.sunder.histories.check.index.SendWindows;
-import io.sunder.histories.check.position.ObservedGroup;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
-import io.sunder.histories.verdict.FaultImpact.Downtime;
+import io.sunder.histories.verdict.Outage;
 import it.unimi.dsi.fastutil.longs.LongList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Assigns the outages of one partition, and its failed sends that were written, to the periods of the faults. */
 public final class PartitionImpacts {
@@ -27,6 +31,10 @@ public final class PartitionImpacts {
     private final HistoryIndex history;
     private final PartitionIndex partition;
     private final Map<Integer, PartitionImpact> byPeriod = new TreeMap<>();
+    private final List<Outage> longWrites = new ArrayList<>();
+
+    /** By their start. Several consumers, and several records, wait during one outage; the longest wait counts. */
+    private final NavigableMap<Long, Outage> longReads = new TreeMap<>();
 
     private PartitionImpacts(HistoryIndex history, PartitionIndex partition) {
         this.history = history;
@@ -34,27 +42,44 @@ public final class PartitionImpacts {
     }
 
     /** Returns the impacts on the partition with an id. */
-    public static List<PartitionImpact> of(HistoryIndex history, int number) {
+    public static PartitionImpacts of(HistoryIndex history, int number) {
         PartitionImpacts impacts = new PartitionImpacts(history, history.partition(number));
         impacts.addWriteOutages();
         history.readWaits(number).forEach(impacts::addReadOutage);
         impacts.addWrittenSends();
-        return List.copyOf(impacts.byPeriod.values());
+        return impacts;
+    }
+
+    /** Returns one impact for each period with an outage or a failed send that was written. */
+    public List<PartitionImpact> byPeriod() {
+        return List.copyOf(byPeriod.values());
+    }
+
+    /** Returns the outages that exceed the limit of the history. */
+    public List<Outage> outages() {
+        return Stream.concat(longWrites.stream(), longReads.values().stream()).toList();
+    }
+
+    /** Returns the impact on all partitions together, by period. */
+    public static Map<Integer, PartitionImpact> combined(List<PartitionSummary> partitions) {
+        Map<Integer, PartitionImpact> all = new TreeMap<>();
+        partitions.stream()
+                .flatMap(partition -> partition.impacts().stream())
+                .forEach(impact -> all.merge(impact.period(), impact, PartitionImpacts::combine));
+        return all;
     }
 
     /** Returns the impact of both parts of one period. */
-    static PartitionImpact combine(PartitionImpact one, PartitionImpact other) {
-        PartitionImpact reads = isLonger(other.readOutage(), one.readOutage()) ? other : one;
+    private static PartitionImpact combine(PartitionImpact one, PartitionImpact other) {
         return new PartitionImpact(
                 one.period(),
                 (isLonger(other.writeOutage(), one.writeOutage()) ? other : one).writeOutage(),
-                reads.readOutage(),
-                reads.readingGroup(),
+                (isLonger(other.readOutage(), one.readOutage()) ? other : one).readOutage(),
                 one.writtenAnyway() + other.writtenAnyway());
     }
 
-    private static boolean isLonger(Optional<Downtime> one, Optional<Downtime> other) {
-        return one.map(Downtime::ms).orElse(0L) > other.map(Downtime::ms).orElse(0L);
+    private static boolean isLonger(Optional<Outage> one, Optional<Outage> other) {
+        return one.map(Outage::ms).orElse(0L) > other.map(Outage::ms).orElse(0L);
     }
 
     private void add(PartitionImpact impact) {
@@ -71,27 +96,43 @@ public final class PartitionImpacts {
         for (int i = 0; i < bounds.size(); i += 2) {
             long fromNanos = Math.max(bounds.getLong(i), history.sendSlots().startNanos());
             long toNanos = Math.min(bounds.getLong(i + 1), endNanos);
-            if (fromNanos < toNanos) {
+            long nanos = toNanos - fromNanos - SendWindows.pausedNanos(fromNanos, toNanos, pauses);
+            Outage outage = outage(Outage.Kind.WRITES, fromNanos, toNanos, nanos, OptionalLong.empty());
+            if (outage.ms() >= MIN_OUTAGE_MS) {
                 int period = history.faultPeriods().during(fromNanos, toNanos);
-                downtime(fromNanos, toNanos - fromNanos - SendWindows.pausedNanos(fromNanos, toNanos, pauses))
-                        .ifPresent(outage -> add(new PartitionImpact(
-                                period, Optional.of(outage), Optional.empty(), Optional.empty(), 0)));
+                add(new PartitionImpact(period, Optional.of(outage), Optional.empty(), 0));
+            }
+            if (outage.ms() > history.unavailableLimitMs()) {
+                longWrites.add(outage);
             }
         }
     }
 
+    /** The waits must come longest first. */
     private void addReadOutage(Wait wait) {
-        int period = history.faultPeriods().during(wait.fromNanos(), wait.toNanos());
-        Optional<String> group = wait.waiter().group().map(ObservedGroup::name);
-        downtime(wait.fromNanos(), wait.nanos())
-                .ifPresent(outage -> add(new PartitionImpact(period, Optional.empty(), Optional.of(outage), group, 0)));
+        long offset = partition.records().offset(wait.row());
+        OptionalLong awaited = offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset);
+        Outage outage = outage(Outage.Kind.READS, wait.fromNanos(), wait.toNanos(), wait.nanos(), awaited);
+        if (outage.ms() >= MIN_OUTAGE_MS) {
+            int period = history.faultPeriods().during(wait.fromNanos(), wait.toNanos());
+            add(new PartitionImpact(period, Optional.empty(), Optional.of(outage), 0));
+        }
+        Map.Entry<Long, Outage> before = longReads.lowerEntry(outage.toMs());
+        if (outage.ms() > history.unavailableLimitMs()
+                && (before == null || before.getValue().toMs() <= outage.fromMs())) {
+            longReads.put(outage.fromMs(), outage);
+        }
     }
 
-    private Optional<Downtime> downtime(long fromNanos, long nanos) {
-        return Optional.of(TimeUnit.NANOSECONDS.toMillis(nanos))
-                .filter(ms -> ms >= MIN_OUTAGE_MS)
-                .map(ms ->
-                        new Downtime(partition.name(), TimeUnit.NANOSECONDS.toMillis(fromNanos), ms, Optional.empty()));
+    private Outage outage(Outage.Kind kind, long fromNanos, long toNanos, long nanos, OptionalLong offset) {
+        return new Outage(
+                kind,
+                partition.name(),
+                TimeUnit.NANOSECONDS.toMillis(fromNanos),
+                TimeUnit.NANOSECONDS.toMillis(toNanos),
+                TimeUnit.NANOSECONDS.toMillis(nanos),
+                offset,
+                List.of());
     }
 
     /** A consumer that reads uncommitted records also finds those of aborted transactions. */
@@ -108,7 +149,7 @@ public final class PartitionImpacts {
                 long heldFromNanos = slots.heldFrom(slot, times.time(records.invoked(row)), endNanos);
                 int period = SendTotals.Part.ofSend(history.faultPeriods(), slot, heldFromNanos)
                         .period();
-                add(new PartitionImpact(period, Optional.empty(), Optional.empty(), Optional.empty(), 1));
+                add(new PartitionImpact(period, Optional.empty(), Optional.empty(), 1));
             }
         }
     }

@@ -18,6 +18,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.ContractEvent;
 import io.sunder.histories.history.event.FaultEvent;
@@ -44,8 +45,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,7 @@ import org.jspecify.annotations.Nullable;
 /** All data that the checkers need, collected in one pass over a history. The checkers do not modify it. */
 public final class HistoryIndex implements HistoryVisitor {
     private static final long DEFAULT_UNAVAILABLE_LIMIT_MS = 1_000;
+    private static final String LAG_TIME = "replica.lag.time.max.ms";
 
     private final PartitionIds partitionIds = new PartitionIds();
     private final ValueIds values = new ValueIds();
@@ -409,6 +413,22 @@ public final class HistoryIndex implements HistoryVisitor {
     /** Returns the length in milliseconds from which a period without acknowledgements is reported. */
     public long unavailableLimitMs() {
         return expectations().unavailableLimitMs().orElse(DEFAULT_UNAVAILABLE_LIMIT_MS);
+    }
+
+    /** Returns the highest {@value #LAG_TIME} of any broker, or empty if some may have the default of the target. */
+    public OptionalLong replicaLagTimeNanos() {
+        var settings = header.flatMap(HistoryHeader::provenance)
+                .map(Provenance::settings)
+                .orElse(List.of());
+        if (settings.stream().noneMatch(setting -> setting.name().equals(LAG_TIME))) {
+            return OptionalLong.empty();
+        }
+        return settings.stream()
+                .filter(setting -> setting.name().startsWith(LAG_TIME))
+                .mapToLong(setting ->
+                        setting.value().matches("\\d{1,12}") ? Long.parseLong(setting.value()) : Long.MAX_VALUE)
+                .map(TimeUnit.MILLISECONDS::toNanos)
+                .max();
     }
 
     /** Returns the mapping from partition names to ids, for use in another pass over the same history. */

@@ -37,7 +37,6 @@ final class RunFacts {
     }
 
     private static final int FIRST_FETCH_VERSION_WITH_BROKER_EPOCH = 15;
-    private static final String LAG_TIME = "replica.lag.time.max.ms";
 
     private final HistoryIndex history;
     private final Map<Integer, Registration> brokers = new HashMap<>();
@@ -51,21 +50,8 @@ final class RunFacts {
         this.simulatedLagTimeNanos = history.header()
                 .flatMap(HistoryHeader::provenance)
                 .filter(Provenance::simulated)
-                .map(RunFacts::lagTimeNanos)
+                .map(_ -> history.replicaLagTimeNanos())
                 .orElse(OptionalLong.empty());
-    }
-
-    /** Returns the highest value of any broker, or empty if some may have the default of the target. */
-    private static OptionalLong lagTimeNanos(Provenance provenance) {
-        if (provenance.settings().stream().noneMatch(setting -> setting.name().equals(LAG_TIME))) {
-            return OptionalLong.empty();
-        }
-        return provenance.settings().stream()
-                .filter(setting -> setting.name().startsWith(LAG_TIME))
-                .mapToLong(setting ->
-                        setting.value().matches("\\d{1,12}") ? Long.parseLong(setting.value()) : Long.MAX_VALUE)
-                .map(TimeUnit.MILLISECONDS::toNanos)
-                .max();
     }
 
     /** Returns {@code replica.lag.time.max.ms} if the run is a simulation, in which only faults make a node slow. */

@@ -89,6 +89,12 @@ public final class EventTimes {
         return Math.min(nextNanos, times.getLong(found) + MAX_SAMPLE_INTERVAL_NANOS);
     }
 
+    /** Returns the approximate number of events up to a time. */
+    public long eventsUntil(long nanos) {
+        int found = floor(times, nanos);
+        return found < 0 ? 0 : indexes.getLong(found) + 1;
+    }
+
     /** Returns whether time passes in the history, which it does not if the events have no times. */
     public boolean advances() {
         return !times.isEmpty() && lastTime > times.getLong(0);

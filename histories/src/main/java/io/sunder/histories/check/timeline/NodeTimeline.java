@@ -5,6 +5,7 @@ import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeIncarnations.Incarnation;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ public final class NodeTimeline {
      * the events between {@code certainFromEvent} and {@code certainUntilEvent}.
      */
     private record Outage(Cause cause, long beginEvent, long certainFromEvent, long certainUntilEvent, long endEvent) {}
+
+    /** A period in which a node was certainly dead or paused. It may last until {@link EventIndex#NEVER}. */
+    public record CertainStop(long fromEvent, long untilEvent, boolean paused) {}
 
     private final List<RecordedFault> faults;
     private final Map<Integer, List<Outage>> outages = new HashMap<>();
@@ -113,6 +117,16 @@ public final class NodeTimeline {
     public boolean wasStopped(int node, long fromEvent, long toEvent) {
         return outages(node)
                 .anyMatch(outage -> outage.certainFromEvent < fromEvent && toEvent < outage.certainUntilEvent);
+    }
+
+    /** Returns the periods for which {@link #wasStopped} holds, in order. */
+    public List<CertainStop> stops(int node) {
+        return outages(node)
+                .filter(outage -> outage.certainFromEvent < outage.certainUntilEvent)
+                .map(outage ->
+                        new CertainStop(outage.certainFromEvent, outage.certainUntilEvent, outage.cause == Cause.PAUSE))
+                .sorted(Comparator.comparingLong(CertainStop::fromEvent))
+                .toList();
     }
 
     /**

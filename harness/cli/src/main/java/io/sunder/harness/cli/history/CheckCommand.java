@@ -219,8 +219,7 @@ public final class CheckCommand implements Callable<Integer> {
         TerminalSummary summary = TerminalVerdict.of(
                         verdict, clues, Decision.of(verdict), verbosity.level() == Verbosity.VERBOSE)
                 .addInFull("history", verdict.history());
-        arguments.ifPresent(
-                words -> NextCommands.add(summary, words, verdict.leading().isPresent()));
+        arguments.ifPresent(words -> NextCommands.add(summary, words, NextCommands.isExplainable(verdict)));
         console.verbatim(console.render(summary));
     }
 

@@ -5,6 +5,8 @@ import io.sunder.harness.cli.option.StandardOutput;
 import io.sunder.harness.diagnosis.Clues;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.report.OutageStory;
+import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.TraceBinding;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.explain.ClientTimeline;
@@ -14,6 +16,7 @@ import io.sunder.histories.explain.Explainer.Query;
 import io.sunder.histories.explain.Explanation;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.verdict.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,13 +31,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code sunder explain}: prints the events and messages that concern one anomaly or record. */
+/** {@code sunder explain}: prints the events and messages that concern one anomaly, record or outage. */
 @Command(
         name = "explain",
         subcommands = {DumpCommand.class, SliceCommand.class},
         description = {
-            "Shows the events behind an anomaly, a record or a client.",
-            "By default it explains the first violation, or else the allowed loss. It tells the story in a few lines, and then lists the events of the record with the faults and elections.",
+            "Shows the events behind an anomaly, a record, an outage or a client.",
+            "By default it explains the first violation, or else the allowed loss, or else the longest outage. It tells the story in a few lines, and then lists the events of the record with the faults and elections.",
             ""
         },
         footer = {
@@ -45,11 +48,12 @@ import picocli.CommandLine.Parameters;
             "  sunder explain latest --partition orders-0 --anomaly lost-write:2",
             "  sunder explain latest --message 5210 --messages 40",
             "  sunder explain latest --partition orders-0 --offset 1009",
+            "  sunder explain latest --outage 2",
             "  sunder explain latest --client consumer-3 --from 10s --to 12s",
             "  sunder explain history.jsonl --value 317",
             "  sunder explain history.jsonl --event 4711 --json",
             "",
-            "Exit code: 0 for any verdict; 254 if there is no such anomaly, record or client, or the file is unreadable."
+            "Exit code: 0 for any verdict; 254 if there is no such anomaly, record, outage or client, or the file is unreadable."
         })
 public final class ExplainCommand implements Callable<Integer> {
     private static final int MAX_MESSAGES = 100_000;
@@ -86,6 +90,12 @@ public final class ExplainCommand implements Callable<Integer> {
             paramLabel = "ANOMALY[:I]",
             description = "The first finding of a guarantee or an anomaly, or the I-th; violations come first.")
     private Optional<String> anomaly = Optional.empty();
+
+    @Option(
+            names = "--outage",
+            paramLabel = "N",
+            description = "The N-th longest outage, of all partitions or of --partition.")
+    private Optional<Integer> outage = Optional.empty();
 
     @Option(
             names = "--client",
@@ -132,9 +142,18 @@ public final class ExplainCommand implements Callable<Integer> {
         }
         Query query = UsageException.wrapInvalid(this::query);
         HistorySource history = inputs.resolveOne(names).inFile();
+        Path file = history.file().orElseThrow();
+        HistoryIndex index = HistoryIndex.of(HistorySource.of(file).requiring(history.requirements()));
+        if (outage.isPresent()) {
+            if (!explainOutage(file, index, outage.get())) {
+                throw new UsageException(history.name()
+                        + partition.map(" in partition "::concat).orElse("") + " has "
+                        + (outage.get() == 1 ? "no outage" : "fewer than " + outage.get() + " outages")
+                        + " of more than " + index.unavailableLimitMs() + " ms");
+            }
+            return ExitCode.VALID;
+        }
         try {
-            Path file = history.file().orElseThrow();
-            HistoryIndex index = HistoryIndex.of(HistorySource.of(file).requiring(history.requirements()));
             Explanation found = Explainer.explain(file, index, query, messages());
             TraceFile trace = TraceBinding.bind(TraceFile.of(file), index);
             Optional<Path> run = Optional.ofNullable(file.toAbsolutePath().getParent());
@@ -146,13 +165,30 @@ public final class ExplainCommand implements Callable<Integer> {
             }
             return ExitCode.VALID;
         } catch (NoSuchRecordException e) {
+            if (query instanceof Query.OfAnomaly && anomaly.isEmpty() && explainOutage(file, index, 1)) {
+                return ExitCode.VALID;
+            }
             System.err.println("sunder: " + e.getMessage());
             return ExitCode.USAGE;
         }
     }
 
+    /** Returns false if there is no such outage. */
+    private boolean explainOutage(Path file, HistoryIndex index, int rank) {
+        Verdict verdict = HistoryCheck.examine(file, index, _ -> false).verdict();
+        Optional<OutageStory> story = OutageStory.of(index, verdict, partition, rank);
+        if (story.isPresent() && json) {
+            System.out.println(story.get().toJson());
+        } else if (story.isPresent()) {
+            try (Console console = StandardOutput.console()) {
+                story.get().print(console);
+            }
+        }
+        return story.isPresent();
+    }
+
     private int explainClient(String name) {
-        if (Stream.of(anomaly, partition, offset, value, event, message, messageCount)
+        if (Stream.of(anomaly, outage, partition, offset, value, event, message, messageCount)
                 .anyMatch(Optional::isPresent)) {
             throw new UsageException("--client cannot be combined with an option that selects a record or messages");
         }
@@ -191,11 +227,15 @@ public final class ExplainCommand implements Callable<Integer> {
     }
 
     private Query query() {
-        if (Stream.of(anomaly, offset, value, event, message)
+        if (Stream.of(anomaly, outage, offset, value, event, message)
                         .filter(Optional::isPresent)
                         .count()
                 > 1) {
-            throw new UsageException("give at most one of --anomaly, --offset, --value, --event and --message");
+            throw new UsageException(
+                    "give at most one of --anomaly, --outage, --offset, --value, --event and --message");
+        }
+        if (outage.filter(rank -> rank < 1).isPresent()) {
+            throw new UsageException("--outage counts from 1, found " + outage.get());
         }
         if (messages() < 0 || messages() > MAX_MESSAGES) {
             throw new UsageException("--messages must be between 0 and " + MAX_MESSAGES + ", found " + messages());

@@ -4,6 +4,7 @@ import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.report.NextCommand;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,11 @@ public final class NextCommands {
         } else {
             summary.addNext(command(NextCommand.DETAILS.arguments(name)), NextCommand.DETAILS.why());
         }
+    }
+
+    /** Returns whether {@code sunder explain} has something to tell without options. */
+    public static boolean isExplainable(Verdict verdict) {
+        return verdict.leading().isPresent() || !verdict.outages().isEmpty();
     }
 
     /** Returns a command line. It starts with {@code ./} in the directory of the launcher. */
