@@ -223,18 +223,22 @@ final class MessageSelector {
     }
 
     private static String handling(TraceMessage message, Optional<MessageDelivery> delivery) {
-        return switch (message.handling()) {
-            case FORWARDED -> "";
-            case DROPPED -> " [dropped]";
-            case INTERCEPTED -> " [answered by the link]";
-            case INJECTED -> " [injected by the link]";
-            case HELD ->
-                delivery.map(end -> String.format(
-                                Locale.ROOT,
-                                " [held, %s at %.3f s]",
-                                end.delivered() ? "delivered" : "dropped",
-                                end.timeNanos() / 1e9))
-                        .orElse(" [held]");
-        };
+        String parts = message.injected().isEmpty()
+                ? ""
+                : " [the link answered for " + String.join(", ", message.injected()) + "]";
+        return parts
+                + switch (message.handling()) {
+                    case FORWARDED -> "";
+                    case DROPPED -> " [dropped]";
+                    case INTERCEPTED -> " [answered by the link]";
+                    case INJECTED -> " [injected by the link]";
+                    case HELD ->
+                        delivery.map(end -> String.format(
+                                        Locale.ROOT,
+                                        " [held, %s at %.3f s]",
+                                        end.delivered() ? "delivered" : "dropped",
+                                        end.timeNanos() / 1e9))
+                                .orElse(" [held]");
+                };
     }
 }

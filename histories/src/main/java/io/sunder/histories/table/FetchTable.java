@@ -95,12 +95,15 @@ public final class FetchTable {
         out.number(batches.isEmpty() ? -1 : batches.get(batches.size() - 1).lastOffset());
         out.number(batches.stream().mapToLong(TracedBatch::records).sum()).number(result.bytes());
         out.number(result.divergingEpoch()).number(result.divergingEndOffset());
-        out.verbatim(handling(request))
-                .verbatim(response.map(FetchTable::handling).orElse(""));
+        out.verbatim(handling(request, result))
+                .verbatim(response.map(message -> handling(message, result)).orElse(""));
         out.number(request.folded()).number(request.sequence()).endRow();
     }
 
-    private static String handling(TraceMessage message) {
-        return message.handling().name().toLowerCase(Locale.ROOT);
+    private static String handling(TraceMessage message, Result result) {
+        boolean injected = message.injected().contains(result.partition());
+        return (injected ? TraceMessage.Handling.INJECTED : message.handling())
+                .name()
+                .toLowerCase(Locale.ROOT);
     }
 }

@@ -2,6 +2,9 @@ package io.sunder.histories.trace;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.sunder.histories.history.InstanceNames;
+import io.sunder.histories.history.StrictJson;
+import java.util.List;
+import java.util.Set;
 
 /**
  * A request or a response, recorded when the link has received all of it and before the link forwards its last byte.
@@ -16,6 +19,8 @@ import io.sunder.histories.history.InstanceNames;
  * @param bytes the size of the frame
  * @param folded for a Fetch request, the number of exchanges directly before it on this connection that were omitted
  *     because they returned no records and equalled the last recorded exchange
+ * @param injected the partitions for which the link answered with an error, although the server had a part in the
+ *     exchange: the server did not get these parts of a request, and did not send these parts of a response
  */
 public record TraceMessage(
         long sequence,
@@ -30,7 +35,8 @@ public record TraceMessage(
         int bytes,
         Handling handling,
         int folded,
-        MessageBody body)
+        MessageBody body,
+        @StrictJson.OmittedIfEmpty List<String> injected)
         implements TraceEntry {
     /** The name of all clients other than instances, as sender or receiver. The client id distinguishes them. */
     public static final String CLIENT = "client";
@@ -52,6 +58,66 @@ public record TraceMessage(
         /** The link made up this response to an intercepted request. It says nothing about the server. */
         @JsonProperty("injected")
         INJECTED
+    }
+
+    /** Creates a message without injected parts. */
+    public TraceMessage(
+            long sequence,
+            long timeNanos,
+            long eventsBefore,
+            String from,
+            String to,
+            long connection,
+            String clientId,
+            int version,
+            long request,
+            int bytes,
+            Handling handling,
+            int folded,
+            MessageBody body) {
+        this(
+                sequence,
+                timeNanos,
+                eventsBefore,
+                from,
+                to,
+                connection,
+                clientId,
+                version,
+                request,
+                bytes,
+                handling,
+                folded,
+                body,
+                List.of());
+    }
+
+    /** Returns whether the link, and not the server, answered for a partition. */
+    public boolean isInjected(String partition) {
+        return handling == Handling.INTERCEPTED || handling == Handling.INJECTED || injected.contains(partition);
+    }
+
+    /** Returns the message without its {@link #injected} parts. Only the rest is evidence about the server. */
+    public TraceMessage withoutInjected() {
+        if (injected.isEmpty()) {
+            return this;
+        }
+        MessageBody rest = switch (body) {
+            case FetchApi.Response fetched ->
+                new FetchApi.Response(fetched.error(), fetched.throttleMs(), ofServer(fetched.partitions()));
+            case ProduceApi.Request sent ->
+                new ProduceApi.Request(
+                        sent.acks(), sent.timeoutMs(), sent.transactionalId(), ofServer(sent.partitions()));
+            case ProduceApi.Response produced ->
+                new ProduceApi.Response(produced.throttleMs(), ofServer(produced.partitions()));
+            default -> body;
+        };
+        return with(rest, folded);
+    }
+
+    private <T extends MessageBody.Part> List<T> ofServer(List<T> parts) {
+        Set<String> madeUp = Set.copyOf(injected);
+        return parts.stream().filter(part -> !madeUp.contains(part.partition())).toList();
     }
 
     /** Returns the id of the sending node, or -1 for a client. */
@@ -79,7 +145,8 @@ public record TraceMessage(
                 bytes,
                 handling,
                 newFolded,
-                newBody);
+                newBody,
+                injected);
     }
 
     /** Returns a copy with other sequence numbers for itself and for its request. */
@@ -97,7 +164,8 @@ public record TraceMessage(
                 bytes,
                 handling,
                 folded,
-                body);
+                body,
+                injected);
     }
 
     /** Returns whether a sender or receiver is a client. The instances of an application are clients. */

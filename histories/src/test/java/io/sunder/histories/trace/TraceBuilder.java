@@ -171,6 +171,26 @@ public final class TraceBuilder {
                 request.to(), request.from(), request.connection(), request.clientId(), request.sequence(), body);
     }
 
+    /** Marks the partition of the last message as one for which the link has answered. */
+    public void injected() {
+        TraceMessage last = (TraceMessage) entries.removeLast();
+        entries.add(new TraceMessage(
+                last.sequence(),
+                last.timeNanos(),
+                last.eventsBefore(),
+                last.from(),
+                last.to(),
+                last.connection(),
+                last.clientId(),
+                last.version(),
+                last.request(),
+                last.bytes(),
+                last.handling(),
+                0,
+                last.body(),
+                List.of(partition)));
+    }
+
     public MessageDelivery deliver(TraceMessage held, boolean delivered) {
         return add(new MessageDelivery(entries.size(), tick(), eventsBefore, held.sequence(), delivered));
     }

@@ -1,12 +1,14 @@
 package io.sunder.harness.link;
 
 import io.sunder.harness.proxy.frame.ApiNames;
+import io.sunder.harness.proxy.frame.FrameContents.Partition;
 import io.sunder.harness.proxy.frame.InjectedError;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * An effect on selected Kafka requests or responses. Sunder's engine injects it, and needs connections that are neither
@@ -32,7 +34,7 @@ public record FrameEffect(
         DELAY("delayed"),
         /** Drops the frame and closes its connection immediately. */
         CLOSE("dropped, and the connection closed"),
-        /** Responds to the request with an error instead of forwarding it. The connection stays open. */
+        /** Fails the request, or one of its partitions, with an error. The connection stays open. */
         ERROR("rejected with");
 
         private final String pastTense;
@@ -85,7 +87,10 @@ public record FrameEffect(
                     "jitter must be between 0 and the latency of " + latency + ", not " + jitter);
         }
         if (action == Action.ERROR) {
-            error = InjectedError.parse(ApiNames.api(filter.api()).orElseThrow(), error)
+            Optional<Partition> partition = filter.partition().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Partition.parse(filter.partition(), topicId));
+            error = InjectedError.parse(ApiNames.api(filter.api()).orElseThrow(), error, partition)
                     .error()
                     .name();
         }
@@ -97,9 +102,9 @@ public record FrameEffect(
     }
 
     /**
-     * Returns an effect that responds to requests with an error instead of forwarding them.
+     * Returns an effect that fails requests, or their partition of the filter, with an error.
      *
-     * @throws IllegalArgumentException if the error is unknown, or the API does not support injected errors
+     * @throws IllegalArgumentException if no broker returns the error there, or it cannot be injected
      */
     public static FrameEffect errorResponse(FrameFilter filter, String error) {
         return new FrameEffect(Action.ERROR, filter, Duration.ZERO, Duration.ZERO, error, "");
@@ -108,6 +113,11 @@ public record FrameEffect(
     /** Returns an effect that delays frames as {@link Delay} delays bytes. */
     public static FrameEffect delay(FrameFilter filter, Delay delay) {
         return new FrameEffect(Action.DELAY, filter, delay.latency(), delay.jitter(), "", "");
+    }
+
+    /** Returns whether a follower that gets this error gives up the partition until its next leader epoch. */
+    public boolean mayStopFetcher() {
+        return error.equals(Errors.FENCED_LEADER_EPOCH.name());
     }
 
     /** Returns a copy with the given topic id. */

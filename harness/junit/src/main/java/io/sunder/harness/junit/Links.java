@@ -81,7 +81,7 @@ public final class Links {
         return nemesis.inject("close", messages.keys());
     }
 
-    /** Responds to requests with an error. The broker does not receive them. */
+    /** Fails requests, or only the partition of {@link Messages#of}, with an error that a broker returns to them. */
     public ActiveFault fail(Messages requests, ErrorCode error) {
         Map<String, Object> keys = new LinkedHashMap<>(requests.keys().values());
         if (!keys.remove("message", "request")) {

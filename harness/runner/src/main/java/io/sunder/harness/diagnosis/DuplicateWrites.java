@@ -166,11 +166,11 @@ final class DuplicateWrites {
         return (result.error().equals(MessageBody.NO_ERROR)
                         ? "written at offset " + result.baseOffset()
                         : result.error())
+                + (response.isInjected(result.partition()) ? ", injected by a fault" : "")
                 + switch (response.handling()) {
                     case DROPPED -> ", but the response was lost";
                     case HELD -> ", but the response was held back";
-                    case INJECTED -> ", injected by a fault";
-                    case FORWARDED, INTERCEPTED -> "";
+                    case FORWARDED, INTERCEPTED, INJECTED -> "";
                 };
     }
 

@@ -234,7 +234,7 @@ final class StallErrors {
                     && message.handling() != TraceMessage.Handling.INJECTED
                     && message.timeNanos() <= toNanos) {
                 count(sinceSuccess, message, "", body.error());
-                body.partitions().stream()
+                message.withoutInjected().body().partitions().stream()
                         .filter(part -> !part.error().equals(body.error())
                                 || part.error().equals(MessageBody.NO_ERROR))
                         .forEach(part -> count(sinceSuccess, message, part.partition(), part.error()));

@@ -15,6 +15,7 @@ import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.LongSummaryStatistics;
@@ -93,7 +94,10 @@ public final class GroupOrder {
         boolean back = move.hasPreviousPosition() ? move.to() < move.from() : move.again();
         boolean below =
                 move.committed().filter(commit -> move.to() < commit.offset()).isPresent();
-        if ((below || back) && mayHaveBeenOutOfRange(move)) {
+        if ((below || back) && wasResetByInjectedError(move)) {
+            Note note = new Note(Optional.of("an injected OFFSET_OUT_OF_RANGE: auto.offset.reset applies"));
+            report.add(backwards(AnomalyKind.REDELIVERY, note, move, row));
+        } else if ((below || back) && mayHaveBeenOutOfRange(move)) {
             if (back) {
                 checkRegression(move, row, true);
             }
@@ -116,14 +120,29 @@ public final class GroupOrder {
         }
     }
 
+    /** Returns whether the member is at the start of the log, after an injected error for its previous position. */
+    private boolean wasResetByInjectedError(Move move) {
+        long position = startOffset(move);
+        return partition.history().faults().all().stream()
+                        .anyMatch(fault -> fault.effects().onClientLink(Effect.INJECTED_ERROR))
+                && partition.injectedResets().firstFrom(partition.name(), position, move.event()).stream()
+                        .anyMatch(offset -> first(position, offset, true) == Records.NONE
+                                && first(position, offset, false) == Records.NONE)
+                && partition.retainedBelow(move.to(), absence(move)).isEmpty();
+    }
+
+    private static long startOffset(Move move) {
+        return move.hasPreviousPosition()
+                ? move.from()
+                : move.committed().map(Commits.Floor::offset).orElse((long) Records.NONE);
+    }
+
     /**
      * Returns whether the member had to start at an offset that a client had committed ahead, and that the log may not
      * have reached yet. The fetch then fails with {@code OFFSET_OUT_OF_RANGE}, and {@code auto.offset.reset} applies.
      */
     private boolean mayHaveBeenOutOfRange(Move move) {
-        long startOffset = move.hasPreviousPosition()
-                ? move.from()
-                : move.committed().map(Commits.Floor::offset).orElse((long) Records.NONE);
+        long startOffset = startOffset(move);
         if (progress.commitsAhead().stream()
                 .noneMatch(ahead -> ahead.committed() == startOffset && ahead.event() < move.event() && skips(ahead))) {
             return false;

@@ -76,7 +76,8 @@ public final class NoProgress {
                         .orphanedOffsetsPartition()
                         .isPresent();
         return (blocked ? partition.rules().commits().lossOfMarker(stall.lastEvent()) : ofOutage(partition.history()))
-                .or(() -> partition.losses().ofRemoteSegment(EventIndex.NONE, stall.lastEvent()));
+                .or(() -> partition.losses().ofRemoteSegment(EventIndex.NONE, stall.lastEvent()))
+                .or(() -> partition.abandonedFetches().ofClient(partition.name(), stall.lastEvent()));
     }
 
     private static Ruling ofOutage(HistoryIndex history) {

@@ -12,8 +12,10 @@ import io.sunder.histories.check.index.ReplicaOffsets;
 import io.sunder.histories.check.index.RowsByOffset;
 import io.sunder.histories.check.index.ShareFetches;
 import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.rule.AbandonedFetches;
 import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Excuse.Setting;
+import io.sunder.histories.check.rule.InjectedResets;
 import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.PartitionEvidence;
@@ -67,6 +69,8 @@ public final class PartitionCheck {
         private final HistoryIndex history;
         private final ShareFetches shareFetches;
         private final ServingBrokers servingBrokers;
+        private final AbandonedFetches abandonedFetches;
+        private final InjectedResets injectedResets;
         private final List<ReportedRecords> reportedRecords;
         private final Queue<MissingRecord> missing = new ConcurrentLinkedQueue<>();
         private final Queue<MissingRecord> lost = new ConcurrentLinkedQueue<>();
@@ -76,6 +80,8 @@ public final class PartitionCheck {
             this.history = history;
             this.shareFetches = new ShareFetches(trace);
             this.servingBrokers = new ServingBrokers(trace);
+            this.abandonedFetches = new AbandonedFetches(history, trace);
+            this.injectedResets = new InjectedResets(trace);
             this.reportedRecords = Stream.generate(ReportedRecords::new)
                     .limit(history.transactions().any() ? history.partitionCount() : 0)
                     .toList();
@@ -136,6 +142,14 @@ public final class PartitionCheck {
 
     public HistoryIndex history() {
         return scope.history();
+    }
+
+    public AbandonedFetches abandonedFetches() {
+        return scope.abandonedFetches;
+    }
+
+    public InjectedResets injectedResets() {
+        return scope.injectedResets;
     }
 
     Scope scope() {

@@ -4,9 +4,12 @@ import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.rule.AbandonedFetches;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.UnknownReason;
 import java.util.ArrayList;
@@ -20,11 +23,20 @@ import java.util.stream.Collectors;
  * all passes.
  */
 public final class ClusterHealth {
+    private static final int MAX_LISTED = 10;
+
     private ClusterHealth() {}
 
     /** Judges the node exits, the recovery report and the quorum of a history. Every finding is an example. */
     public static void check(RunEvidence run, Report report) {
-        findings(run.history(), report::add)
+        AbandonedFetches abandoned = new AbandonedFetches(run.history(), run.trace());
+        abandoned.untilTheEnd().stream()
+                .limit(MAX_LISTED)
+                .forEach(fetch -> report.untested(
+                        Guarantee.REPLICATION,
+                        "the later records of " + fetch.partition() + " on broker " + fetch.node(),
+                        "it stopped fetching after " + fetch.grounds().text()));
+        findings(run.history(), abandoned, report::add)
                 .forEach(finding -> report.add(finding.aloneAt(
                         run.history().times().time(finding.events().get(0)))));
     }
@@ -36,14 +48,15 @@ public final class ClusterHealth {
      */
     public static boolean explainsFailedHeal(HistoryIndex history, RecordedFault fault) {
         return history.faults().healFailedInCluster(fault)
-                && findings(history, reason -> {}).stream()
+                && findings(history, new AbandonedFetches(history, TraceFile.none()), reason -> {}).stream()
                         .filter(finding -> finding.ruling().anomalyClass() == AnomalyClass.VIOLATION)
                         .filter(finding -> fault.targets().contains(finding.place()))
                         .anyMatch(finding -> finding.events().stream()
                                 .allMatch(event -> event > fault.beginIndex() && event < fault.endEventOrNever()));
     }
 
-    private static List<Anomaly> findings(HistoryIndex history, Consumer<UnknownReason> unknown) {
+    private static List<Anomaly> findings(
+            HistoryIndex history, AbandonedFetches abandoned, Consumer<UnknownReason> unknown) {
         ClusterTimeline cluster = history.cluster();
         List<RecordedFault> faults = cluster.faults().all();
         List<Anomaly> findings = new ArrayList<>();
@@ -61,7 +74,9 @@ public final class ClusterHealth {
                                 faults,
                                 history.cluster(),
                                 failed,
-                                controllerFailed)
+                                controllerFailed,
+                                abandoned,
+                                recovery.report().outage().isEmpty() && history.requiresProgress())
                         .check(findings::add, unknown));
         new QuorumHealth(history, findings::add, unknown).check(failed);
         return findings;

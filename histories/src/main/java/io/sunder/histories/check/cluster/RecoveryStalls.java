@@ -1,6 +1,8 @@
 package io.sunder.histories.check.cluster;
 
 import io.sunder.histories.check.finding.Anomaly;
+import io.sunder.histories.check.rule.AbandonedFetches;
+import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
@@ -12,6 +14,7 @@ import io.sunder.histories.history.event.RecoveryReport.ReplicaStatus;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Kind;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,11 +23,12 @@ import java.util.function.Consumer;
 /**
  * Judges the partitions that have not recovered after the last heal. One that has no leader, or a replica that stays
  * outside the ISR, is a violation if it has stalled while its peers are served. A slow recovery is not. During an
- * outage, so is an offline replica that stays in the ISR.
+ * outage, so is an offline replica that stays in the ISR. An injected error can excuse the stall of a follower.
  *
  * @param reportEvent the index of the event with the report
  * @param failedNodes the nodes that have stayed down after an exit which is reported as a violation
  * @param controllerFailed whether a controller is among them
+ * @param clientsChecked whether the progress of the clients is checked nonetheless
  */
 record RecoveryStalls(
         RecoveryReport report,
@@ -32,7 +36,9 @@ record RecoveryStalls(
         List<RecordedFault> faults,
         ClusterTimeline cluster,
         Set<Integer> failedNodes,
-        boolean controllerFailed) {
+        boolean controllerFailed,
+        AbandonedFetches abandoned,
+        boolean clientsChecked) {
     /** The time for a retry to take effect after its timeout. */
     static final long RETRY_MARGIN_MS = 10_000;
 
@@ -54,11 +60,12 @@ record RecoveryStalls(
                         Kind.STILL_RECOVERING,
                         partition.describe() + " still advanced when the wait for recovery ended"));
             } else if (!waitsForFailedNodes(partition)) {
-                doubt(partition)
+                Ruling ruling = ruling(partition);
+                doubt(partition, ruling)
                         .ifPresentOrElse(
                                 doubt -> unknown.accept(new UnknownReason(
                                         Kind.NOT_RECOVERED, "not recovered: " + partition.describe() + "; " + doubt)),
-                                () -> findings.accept(finding(partition)));
+                                () -> findings.accept(finding(partition, ruling)));
             }
         }
     }
@@ -78,8 +85,24 @@ record RecoveryStalls(
                         .allMatch(replica -> replica.inSync() && !report.nodes().containsKey(replica.node()));
     }
 
-    /** Returns why a stall is not proven to be a violation. */
-    private Optional<String> doubt(PartitionStatus partition) {
+    /** Returns the strictest ruling on the lagging followers, unless they are not all that is wrong. */
+    private Ruling ruling(PartitionStatus partition) {
+        if (partition.leader().isEmpty() || !offline(partition).isEmpty()) {
+            return Ruling.FORBIDDEN;
+        }
+        return lagging(partition).stream()
+                .map(replica -> ruling(partition, replica))
+                .max(Comparator.comparing(Ruling::answer))
+                .orElse(Ruling.FORBIDDEN);
+    }
+
+    private Ruling ruling(PartitionStatus partition, ReplicaStatus follower) {
+        return abandoned.ofFollower(
+                partition.name(), follower.node(), partition.leader().orElseThrow(), reportEvent);
+    }
+
+    /** Returns why a stall is neither proven to be a violation, nor excused. */
+    private Optional<String> doubt(PartitionStatus partition, Ruling ruling) {
         List<ReplicaStatus> followers = partition.replicas().stream()
                 .filter(replica -> replica.node() != partition.leader().orElse(-1))
                 .toList();
@@ -98,6 +121,13 @@ record RecoveryStalls(
                 && (report.nodes().containsKey(partition.leader().getAsInt())
                         || (lagging(partition).isEmpty() && offline(partition).isEmpty()))) {
             return Optional.of("a member of its ISR does not respond to Sunder");
+        }
+        if (ruling.isPermitted()) {
+            return clientsChecked
+                    ? Optional.empty()
+                    : ruling.clause().map(clause -> clause + ", and the progress of the clients was not tested");
+        } else if (!ruling.isForbidden()) {
+            return ruling.clause();
         }
         if (led && followers.stream().allMatch(replica -> replica.logEndOffset().isEmpty())) {
             return Optional.of("no follower reports its log end offset");
@@ -149,21 +179,24 @@ record RecoveryStalls(
         return lagging(partition).stream().mapToLong(ReplicaStatus::idleMs).reduce(partition.idleMs(), Math::min);
     }
 
-    private String describeStall(PartitionStatus partition) {
+    private String describeStall(PartitionStatus partition, Ruling ruling) {
         if (partition.leader().isEmpty()) {
             return " had no leader";
         }
         return offline(partition).isEmpty()
                 ? ": replicas "
-                        + lagging(partition).stream().map(ReplicaStatus::node).toList()
+                        + lagging(partition).stream()
+                                .filter(replica -> ruling(partition, replica).answer() == ruling.answer())
+                                .map(ReplicaStatus::node)
+                                .toList()
                         + " neither advanced nor joined the ISR"
                 : ": the offline replicas " + offline(partition) + " stayed in the ISR";
     }
 
-    private Anomaly finding(PartitionStatus partition) {
+    private Anomaly finding(PartitionStatus partition, Ruling ruling) {
         String period = report.outage().isPresent() ? "of an outage" : "after the last heal";
-        String text = partition.describe() + describeStall(partition) + " for " + idleMs(partition) / 1000 + " s "
-                + period + ", while the controller and other replicas were served";
-        return Anomaly.violation(AnomalyKind.NO_PROGRESS, partition.name(), text, reportEvent);
+        String text = partition.describe() + describeStall(partition, ruling) + " for " + idleMs(partition) / 1000
+                + " s " + period + ", while the controller and other replicas were served";
+        return Anomaly.of(AnomalyKind.NO_PROGRESS, ruling, partition.name(), () -> text, reportEvent);
     }
 }

@@ -579,14 +579,14 @@ public final class HistoryIndex implements HistoryVisitor {
         return progress;
     }
 
-    /** Returns whether the history ends with a healed and recovered cluster, and omits no operation. */
+    /** Returns whether the history ends with a healed cluster that must serve its clients, and omits no operation. */
     public boolean requiresProgress() {
         return expectations().complete()
                 && faults().notes().recoveryProblems().isEmpty()
                 && cluster.recovery()
                         .map(ClusterTimeline.Recovery::report)
                         .map(report ->
-                                !report.isStarting() && report.unrecovered().isEmpty())
+                                !report.isStarting() && (report.unrecovered().isEmpty() || progress.awaitedClients()))
                         .orElse(true)
                 && faults().notes().stopped().isEmpty()
                 && faults().all().stream()

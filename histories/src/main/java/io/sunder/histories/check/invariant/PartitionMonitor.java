@@ -276,8 +276,7 @@ final class PartitionMonitor {
      * undefined ({@code Partition.readRecords}).
      */
     void onFollowerOutOfRange(TraceMessage response, FetchApi.Position position) {
-        logStarts.onOffsetUnavailable(response.toNode());
-        recovery.onMismatch(response.toNode());
+        onOffsetUnavailable(response.toNode());
         int epoch = position.currentLeaderEpoch();
         var query = new EpochEndApi.Query(position.partition(), position.lastFetchedEpoch(), epoch);
         reportUnlessDeleted(
@@ -288,14 +287,19 @@ final class PartitionMonitor {
                         .flatMap(leadership -> ofUndefinedEnd(leadership, response, query)));
     }
 
+    /** Records an error after which a follower may start a new log. */
+    void onOffsetUnavailable(int follower) {
+        logStarts.onOffsetUnavailable(follower);
+        recovery.onMismatch(follower);
+    }
+
     /**
      * Applies the error OFFSET_MOVED_TO_TIERED_STORAGE. Before its next fetch, the follower may replace its log with
      * the state at the end of a remote segment, which also becomes its high watermark ({@code TierStateMachine}).
      */
     void onMovedToRemoteStore(TraceMessage response, FetchApi.Position position) {
         if (response.handling() != Handling.DROPPED) {
-            logStarts.onOffsetUnavailable(response.toNode());
-            recovery.onMismatch(response.toNode());
+            onOffsetUnavailable(response.toNode());
             partition.replica(response.toNode()).admitUnknownLog(position.currentLeaderEpoch());
         }
     }

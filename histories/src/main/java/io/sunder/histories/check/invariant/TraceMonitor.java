@@ -152,9 +152,27 @@ final class TraceMonitor implements Consumer<TraceEntry> {
             return;
         }
         switch (message.body()) {
-            case MessageBody.RequestBody _ -> onRequest(message);
-            case MessageBody.ResponseBody _ ->
-                onResponse(Optional.ofNullable(requests.remove(message.request())), message);
+            case MessageBody.RequestBody _ -> onRequest(message.withoutInjected());
+            case MessageBody.ResponseBody _ -> {
+                onResponse(Optional.ofNullable(requests.remove(message.request())), message.withoutInjected());
+                onAnyResponse(message);
+            }
+        }
+    }
+
+    /** Applies what follows from a response, even from its injected errors. */
+    private void onAnyResponse(TraceMessage response) {
+        if (response.body() instanceof ProduceApi.Response produced) {
+            forEach(
+                    produced.partitions(),
+                    (partition, _) -> partition.progress().onWriteCompleted(response));
+        } else if (response.body() instanceof FetchApi.Response fetched
+                && !response.injected().isEmpty()
+                && response.toNode() >= 0) {
+            fetched.partitions().stream()
+                    .filter(result -> result.error().equals(OUT_OF_RANGE))
+                    .flatMap(result -> active(result.partition()).stream())
+                    .forEach(partition -> partition.onOffsetUnavailable(response.toNode()));
         }
     }
 
@@ -290,10 +308,6 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                     partition.resumedAt(response).ifPresent(next -> partitions.put(result.partition(), next));
                 }
             });
-        } else if (response.body() instanceof ProduceApi.Response produced) {
-            forEach(
-                    produced.partitions(),
-                    (partition, result) -> partition.progress().onWriteCompleted(response));
         } else if (response.body() instanceof AlterPartitionApi.Response altered && succeeded(altered.error())) {
             forEach(altered.partitions(), (partition, state) -> {
                 if (succeeded(state.error())) {

@@ -234,6 +234,11 @@ public final class ProgressTracker implements HistoryVisitor {
                 .toList();
     }
 
+    /** Returns whether the run has waited for its clients to advance after the last heal. */
+    public boolean awaitedClients() {
+        return awaited.isPresent();
+    }
+
     /** Returns whether the history shows when its faults were healed. */
     public boolean knowsLastHeal() {
         return !faultsUnknown;

@@ -140,6 +140,30 @@ public sealed interface Excuse {
         }
     }
 
+    /**
+     * A follower that has given up a partition after an injected error; see {@link AbandonedFetches}.
+     *
+     * @param fromEvent the number of events that precede the error
+     * @param untilEvent the index of the event that shows a later leader epoch or the exit of the node, if there is one
+     */
+    record AbandonedFetch(int node, String partition, String error, int leaderEpoch, long fromEvent, long untilEvent)
+            implements Permission {
+        boolean covers(long event) {
+            return fromEvent <= event && event < untilEvent;
+        }
+
+        @Override
+        public Grounds grounds() {
+            return new Grounds(Kind.FAULT, "an injected " + error);
+        }
+
+        @Override
+        public String describe() {
+            return "after " + grounds().text() + ", broker " + node + " has given up " + partition
+                    + " until leader epoch " + (leaderEpoch + 1) + " or its restart";
+        }
+    }
+
     /** An outdated response that Kafka's protocol permits after any election. It excuses no loss. */
     record LeaderChange(Election election, String effect) implements Permission {
         @Override

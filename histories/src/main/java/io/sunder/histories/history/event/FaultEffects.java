@@ -293,6 +293,11 @@ public final class FaultEffects {
                 .anyMatch(link -> !LINK.matcher(link).matches());
     }
 
+    /** Returns whether a node gets errors that another node has not sent. */
+    public boolean misleadsNode() {
+        return affected.getOrDefault(Effect.INJECTED_ERROR, List.of()).stream().anyMatch(LINK.asMatchPredicate());
+    }
+
     /** Returns the ids of the nodes to which an effect applies, or of those at the ends of its links. */
     public List<Integer> nodes(Effect effect) {
         return affected.getOrDefault(effect, List.of()).stream()

@@ -13,8 +13,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Omits a Fetch exchange if it returns no records, is not affected by a fault, and equals the previous exchange on its
- * connection. Whether a request is omitted depends on its response, so later entries wait until that is known.
+ * Omits a Fetch exchange if it returns no records and no other replica, is not affected by a fault, and equals the
+ * previous exchange on its connection. Whether a request is omitted depends on its response, so later entries wait
+ * until that is known.
  */
 final class FetchFolder {
     /** An idle connection still shows an exchange this often. */
@@ -101,7 +102,8 @@ final class FetchFolder {
 
     private void response(Slot slot, TraceMessage response, Fetcher fetcher) {
         Slot candidate = fetcher.candidate;
-        boolean forwarded = response.handling() == Handling.FORWARDED;
+        boolean forwarded =
+                response.handling() == Handling.FORWARDED && response.injected().isEmpty();
         if (candidate != null
                 && forwarded
                 && candidate.entry.sequence() == response.request()
@@ -120,7 +122,8 @@ final class FetchFolder {
                 && request != null
                 && request.sequence() == response.request()
                 && request.handling() == Handling.FORWARDED
-                && ((FetchApi.Response) response.body()).partitions().stream().allMatch(part -> part.bytes() == 0);
+                && ((FetchApi.Response) response.body())
+                        .partitions().stream().allMatch(part -> part.bytes() == 0 && part.preferredReplica() < 0);
         fetcher.emptyResponse = repeatable ? response.body() : null;
     }
 

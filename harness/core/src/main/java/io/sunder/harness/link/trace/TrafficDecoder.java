@@ -264,7 +264,8 @@ final class TrafficDecoder {
         request.session.ifPresent(session -> sessions.start(route.from(), data.sessionId(), session));
         long sequence = message(connection, route, event, header, request.sequence, () -> messages.fetch(data));
         request.session
-                .filter(any -> event.handling() != FrameHandling.INJECTED)
+                .filter(any -> event.handling() != FrameHandling.INJECTED
+                        && event.injectedParts().isEmpty())
                 .flatMap(session -> session.positions().find(MetadataChange.LOG))
                 .ifPresent(position ->
                         followMetadata(new CommittedMetadata.Exchange(position, request.sequence, sequence), data));
@@ -323,7 +324,10 @@ final class TrafficDecoder {
                         event.size(),
                         inTrace(event.handling()),
                         0,
-                        body));
+                        body,
+                        event.injectedParts().stream()
+                                .map(part -> body.partitions().get(part).partition())
+                                .toList()));
         if (event.handling() == FrameHandling.HELD) {
             connection.held.put(event.frame(), sequence);
         }

@@ -5,8 +5,10 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.link.LinkFault;
 import io.sunder.harness.fault.nemesis.FaultScheduler;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkException;
 import io.sunder.harness.run.observe.RunJournal;
 import io.sunder.harness.run.plan.ClusterTimeouts;
@@ -171,7 +173,7 @@ final class RunEnd {
      * Heals all faults. Then waits until every existing partition has recovered and every client has advanced.
      * Records the state of the cluster after the wait, nodes that cannot be restarted, and deleted partitions.
      */
-    void heal() throws InterruptedException {
+    void heal(Writability writable) throws InterruptedException {
         List<String> problems = new ArrayList<>();
         console.progress("healing all faults");
         nemesis.healAll();
@@ -189,12 +191,23 @@ final class RunEnd {
         if (!problems.isEmpty()) {
             problems.forEach(text -> console.note(Advice.ALSO_DECIDED.of(text)));
             journal.note(NoteKind.RECOVERY, problems);
-        } else if (report.unrecovered().isEmpty()
+        } else if ((report.unrecovered().isEmpty() || mayLackOnlyMisledFollowers(report, writable))
                 && !report.isStarting()
                 && recovering.deletedPartitions().isEmpty()) {
             awaitProgress();
         }
         recovering.deletedPartitions().forEach(journal::gone);
+    }
+
+    /** A follower may give up a partition after an injected error. The clients must then be served without it. */
+    private boolean mayLackOnlyMisledFollowers(RecoveryReport report, Writability writable)
+            throws InterruptedException {
+        return nemesis.injected().stream()
+                        .flatMap(injected -> injected.fault().flatMap(LinkFault::of).stream())
+                        .anyMatch(fault -> fault.effect() instanceof FrameEffect frames && frames.mayStopFetcher())
+                && report.nodes().isEmpty()
+                && !stop.isRequested()
+                && writable.holds();
     }
 
     /** Continues after a failure: the fault that owns the effect retries, and reports what is still active. */

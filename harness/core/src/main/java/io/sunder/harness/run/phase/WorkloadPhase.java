@@ -206,8 +206,9 @@ public final class WorkloadPhase {
             listener.ending(time.elapsed());
             length = listener.length(length, time.elapsed());
             end.recordStopDuringWorkload(length);
-            end.recoverAroundOutages(parts, new Writability(run.workloadScenario(), observer, created));
-            end.heal();
+            Writability writable = new Writability(run.workloadScenario(), observer, created);
+            end.recoverAroundOutages(parts, writable);
+            end.heal(writable);
         } finally {
             saveSchedule(active.nemesis(), length);
         }

@@ -40,6 +40,7 @@ class CaptureMergerTest {
                         0,
                         0,
                         FrameHandling.FORWARDED,
+                        List.of(),
                         0,
                         ByteBuffer.allocate(0)))
                 .toList();

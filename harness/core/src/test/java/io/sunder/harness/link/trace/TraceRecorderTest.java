@@ -184,6 +184,23 @@ class TraceRecorderTest extends TracedLinks {
     }
 
     @Test
+    void marksThePartitionWhoseResultTheLinkHasMadeUp() throws IOException {
+        Wire wire = record(FOLLOWER);
+        exchange(wire, fetch(0, Map.of(0, 10, 1, 20)), nothing());
+        var filter = new FrameFilter("Fetch", 1, 1, "", "");
+        var _ = mesh.apply(FOLLOWER, FrameEffect.errorResponse(filter, "FENCED_LEADER_EPOCH"), Direction.REQUEST);
+        wire.client().getOutputStream().write(request(fetch(1, Map.of(1, 21)), 17));
+        skipFrame(wire.server());
+        wire.server().getOutputStream().write(response(nothing(), 17));
+        skipFrame(wire.client());
+
+        assertThat(finish()).last().isEqualTo("1>2 Fetch response: orders-1 FENCED_LEADER_EPOCH");
+        TraceMessage response = (TraceMessage) entries.getLast();
+        assertThat(response.injected()).containsExactly("orders-1");
+        assertThat(response.withoutInjected().body().partitions()).isEmpty();
+    }
+
+    @Test
     void omitsTheDiscardedResponseToThePlaceholderOfAnInterceptedRequest() throws IOException {
         Wire wire = record(CLIENT);
         var dropFirst =

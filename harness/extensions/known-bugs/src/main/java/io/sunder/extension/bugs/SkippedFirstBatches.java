@@ -99,7 +99,9 @@ final class SkippedFirstBatches {
             produce.partitions().forEach(part -> onProduce(replica(message.toNode(), part), part));
         } else if (message.body() instanceof ProduceApi.Response produced) {
             cursor.request(ProduceApi.Request.class)
-                    .ifPresent(request -> produced.partitions()
+                    .ifPresent(request -> produced.partitions().stream()
+                            .filter(part -> !(message.isInjected(part.partition())
+                                    && part.error().equals(OUT_OF_ORDER)))
                             .forEach(part -> onProduced(replica(message.fromNode(), part), request, part)));
         }
     }

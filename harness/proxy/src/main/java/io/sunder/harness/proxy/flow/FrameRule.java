@@ -39,7 +39,7 @@ public record FrameRule(
         DELAY,
         /** Drops the frame and closes the connection. */
         CLOSE,
-        /** Responds to the request with an error instead of forwarding it. Other frames are unaffected. */
+        /** Fails the request, or one of its partitions, with an error. Other frames are unaffected. */
         ERROR
     }
 
@@ -102,15 +102,16 @@ public record FrameRule(
             throw new IllegalArgumentException(
                     "an error is injected in response to a request, so the stream must be upstream");
         }
+        Optional<Partition> partition = attributes.partition().isEmpty()
+                ? Optional.empty()
+                : Optional.of(Partition.parse(attributes.partition(), attributes.topicId()));
         return new FrameRule(
                 toxic,
                 attributes,
                 action,
                 api,
-                attributes.partition().isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(Partition.parse(attributes.partition(), attributes.topicId())),
-                Optional.ofNullable(attributes.error()).map(error -> InjectedError.parse(api, error)));
+                partition,
+                Optional.ofNullable(attributes.error()).map(error -> InjectedError.parse(api, error, partition)));
     }
 
     ToxicMeter meter() {
@@ -123,9 +124,11 @@ public record FrameRule(
                 && (attributes.clientId().isEmpty() || attributes.clientId().equals(request.clientId()));
     }
 
-    /** Returns whether a frame with these partitions matches the rule. */
+    /** Returns whether a frame with these partitions matches the rule. An error finds its partition by itself. */
     boolean matches(List<Partition> inFrame) {
-        return partition.isEmpty() || inFrame.stream().anyMatch(partition.get()::matches);
+        return partition.isEmpty()
+                || injectedError.isPresent()
+                || inFrame.stream().anyMatch(partition.get()::matches);
     }
 
     /** Returns whether a request's transactional ids match the rule. Reads them only if the rule needs them. */

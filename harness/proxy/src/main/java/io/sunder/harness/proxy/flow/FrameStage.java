@@ -3,13 +3,13 @@ package io.sunder.harness.proxy.flow;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.sunder.harness.proxy.flow.FrameQueue.Gate;
+import io.sunder.harness.proxy.frame.FetchSessionView;
 import io.sunder.harness.proxy.frame.FrameContents;
 import io.sunder.harness.proxy.frame.FrameContents.Partition;
 import io.sunder.harness.proxy.frame.FrameScanner;
-import io.sunder.harness.proxy.frame.InjectedError;
 import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.harness.proxy.frame.ProtocolState;
-import io.sunder.harness.proxy.frame.ProtocolState.RequestHead;
+import io.sunder.harness.proxy.frame.Rejection;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,6 +38,7 @@ final class FrameStage extends TimedStage {
     private final FrameQueue queue;
     private final List<ByteBuf> undecided = new ArrayList<>();
     private final Set<Long> unreadableFor = new HashSet<>();
+    private final FetchSessionView fetchSession = new FetchSessionView();
     private List<FrameRule> rules = List.of();
     private boolean decided;
     private Optional<Gate> gate = Optional.empty();
@@ -68,7 +69,7 @@ final class FrameStage extends TimedStage {
             droppingRule = Optional.empty();
             close();
         }
-        // A possible response to a placeholder must stay buffered until it is complete.
+        // A possible response to a rejected request must stay buffered until it is complete.
         if (rules.isEmpty() && !decided && !awaitsReplacement()) {
             pass();
         }
@@ -104,7 +105,7 @@ final class FrameStage extends TimedStage {
 
     /** Returns whether a response is waiting to be replaced. */
     private boolean awaitsReplacement() {
-        return !requests && protocolState.hasReplacements();
+        return !requests && protocolState.hasRejections();
     }
 
     private void track(ByteBuf chunk) {
@@ -150,15 +151,12 @@ final class FrameStage extends TimedStage {
         if (!scanner.isHeadComplete() || scanner.isOpaque()) {
             return;
         }
-        if (!requests
-                && scanner.request().filter(protocolState::hasReplacementFor).isPresent()) {
+        if (!requests && scanner.request().filter(protocolState::isRejected).isPresent()) {
             if (!scanner.isAtBoundary()) {
                 return;
             }
-            ByteBuffer replacement =
-                    protocolState.takeReplacementFor(scanner.request().get());
-            flow.tap().injecting(scanner.frameIndex(), replacement);
-            replace(replacement);
+            read(protocolState.takeRejection(scanner.request().get()).response(), Optional.empty())
+                    .ifPresent(this::replace);
         }
         List<FrameRule> matching = scanner.request()
                 .map(request ->
@@ -183,12 +181,12 @@ final class FrameStage extends TimedStage {
                             : List.of())) {
                 continue;
             }
-            Optional<ByteBuffer> errorResponse = rule.injectedError()
+            Optional<Rejection> rejection = rule.injectedError()
                     .filter(error -> readBody)
-                    .flatMap(error -> read(frame -> error.responseTo(frame, newer), Optional.empty()));
-            // Forward a request that expects no response, or whose response cannot carry the error.
-            if (rule.injectedError().isPresent() == errorResponse.isPresent() && rule.selectsNext(flow.random())) {
-                errorResponse.ifPresent(frame -> injectError(rule, frame));
+                    .flatMap(error -> read(frame -> error.reject(frame, newer, fetchSession), Optional.empty()));
+            // Forward a request that cannot get the error.
+            if (rule.injectedError().isPresent() == rejection.isPresent() && rule.selectsNext(flow.random())) {
+                rejection.ifPresent(how -> reject(rule, how));
                 applyRule(rule);
                 return;
             }
@@ -207,19 +205,17 @@ final class FrameStage extends TimedStage {
         }
     }
 
-    /** Replaces the request with a placeholder, and registers the frame as its response. */
-    private void injectError(FrameRule rule, ByteBuffer frame) {
-        RequestHead request = scanner.request().orElseThrow();
+    private void reject(FrameRule rule, Rejection rejection) {
         rule.meter().entered.add(scanner.frameBytes());
-        protocolState.replaceResponse(request.correlationId(), frame);
-        flow.tap().intercepting(scanner.frameIndex());
-        replace(InjectedError.placeholder(request));
+        protocolState.reject(scanner.request().orElseThrow(), rejection);
+        replace(rejection.request());
     }
 
-    private void replace(ByteBuffer frame) {
+    private void replace(Rejection.Replacement replacement) {
+        flow.tap().replacing(scanner.frameIndex(), scanner.request().orElseThrow(), replacement);
         undecided.forEach(ByteBuf::release);
         undecided.clear();
-        undecided.add(Unpooled.wrappedBuffer(frame));
+        undecided.add(Unpooled.wrappedBuffer(replacement.frame()));
     }
 
     private void applyRule(FrameRule rule) {
@@ -239,7 +235,7 @@ final class FrameStage extends TimedStage {
                 return;
             }
             case ERROR -> {
-                // The placeholder is forwarded below.
+                // The replacement is forwarded below.
             }
         }
         pass();

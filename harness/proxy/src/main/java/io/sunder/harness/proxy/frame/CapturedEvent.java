@@ -1,6 +1,7 @@
 package io.sunder.harness.proxy.frame;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * Something that happened on a connection of a proxy whose frames are captured.
@@ -10,6 +11,7 @@ import java.nio.ByteBuffer;
  * @param connection the number of the connection within its engine
  * @param frame numbers the captured frames of a connection; 0 for an event of the whole connection
  * @param handling what the engine did with a frame; for {@link Kind#RELEASE}, either forwarded or dropped
+ * @param injectedParts see {@link Rejection.Replacement#parts}
  * @param size the size of the frame, with its size prefix
  * @param bytes the {@linkplain FrameCopy copy} of the frame
  */
@@ -21,6 +23,7 @@ public record CapturedEvent(
         long connection,
         long frame,
         FrameHandling handling,
+        List<Integer> injectedParts,
         int size,
         ByteBuffer bytes) {
     /** The type of event. */

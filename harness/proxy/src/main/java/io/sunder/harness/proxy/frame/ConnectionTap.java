@@ -110,13 +110,21 @@ public final class ConnectionTap {
     }
 
     /** Reports a frame, and returns its number. */
-    long frame(boolean request, FrameHandling handling, int size, ByteBuffer bytes) {
-        capture.add(request ? Kind.REQUEST : Kind.RESPONSE, proxy, connection, ++frames, handling, size, bytes);
+    long frame(boolean request, FrameHandling handling, List<Integer> injectedParts, int size, ByteBuffer bytes) {
+        capture.add(
+                request ? Kind.REQUEST : Kind.RESPONSE,
+                proxy,
+                connection,
+                ++frames,
+                handling,
+                injectedParts,
+                size,
+                bytes);
         return frames;
     }
 
     void release(long frame, FrameHandling handling) {
-        capture.add(Kind.RELEASE, proxy, connection, frame, handling, 0, ByteBuffer.allocate(0));
+        capture.add(Kind.RELEASE, proxy, connection, frame, handling, List.of(), 0, ByteBuffer.allocate(0));
     }
 
     public void closed() {
@@ -129,6 +137,6 @@ public final class ConnectionTap {
     }
 
     private void report(Kind kind) {
-        capture.add(kind, proxy, connection, 0, FrameHandling.FORWARDED, 0, ByteBuffer.allocate(0));
+        capture.add(kind, proxy, connection, 0, FrameHandling.FORWARDED, List.of(), 0, ByteBuffer.allocate(0));
     }
 }

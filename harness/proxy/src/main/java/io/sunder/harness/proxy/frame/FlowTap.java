@@ -1,11 +1,14 @@
 package io.sunder.harness.proxy.frame;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.sunder.harness.proxy.frame.ProtocolState.RequestHead;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Watches both ends of a flow, and reports each selected frame and what became of it. It changes nothing.
@@ -39,6 +42,7 @@ public final class FlowTap {
         private int size;
         private ByteBuffer bytes;
         private boolean replaced;
+        private List<Integer> injectedParts = List.of();
 
         Arrived(long index, int size, ByteBuffer bytes) {
             this.index = index;
@@ -149,18 +153,20 @@ public final class FlowTap {
         firstDiscarded = Math.min(firstDiscarded, index);
     }
 
-    /** Called when the request with this index is replaced by a placeholder. */
-    public void intercepting(long index) {
-        unreported.stream().filter(frame -> frame.index == index).forEach(frame -> frame.replaced = true);
-    }
-
-    /** Called when the response with this index is replaced by a size-prefixed frame. */
-    public void injecting(long index, ByteBuffer replacement) {
+    /** Called when an error replaces the frame with this index. Either way, the frame of the client is reported. */
+    public void replacing(long index, RequestHead request, Rejection.Replacement replacement) {
         for (Arrived frame : unreported) {
             if (frame.index == index) {
-                frame.replaced = true;
-                frame.size = replacement.remaining();
-                frame.bytes = replacement.slice(replacement.position() + Integer.BYTES, frame.size - Integer.BYTES);
+                frame.replaced = replacement.whole();
+                frame.injectedParts = replacement.parts();
+                if (!requests) {
+                    frame.size = replacement.frame().remaining();
+                    int length = frame.size - Integer.BYTES;
+                    FrameCopy copy = new FrameCopy(
+                            ApiKeys.forId(request.apiKey()), request.version(), false, length, newerVersions());
+                    copy.add(Unpooled.wrappedBuffer(replacement.frame()), Integer.BYTES, length);
+                    frame.bytes = copy.finish();
+                }
             }
         }
     }
@@ -176,7 +182,8 @@ public final class FlowTap {
 
     private void report(Arrived frame, FrameHandling handling) {
         FrameHandling replaced = requests ? FrameHandling.INTERCEPTED : FrameHandling.INJECTED;
-        long number = connection.frame(requests, frame.replaced ? replaced : handling, frame.size, frame.bytes);
+        long number = connection.frame(
+                requests, frame.replaced ? replaced : handling, frame.injectedParts, frame.size, frame.bytes);
         if (handling == FrameHandling.HELD && !frame.replaced) {
             held.add(new Held(frame.index, number));
         }

@@ -145,6 +145,7 @@ public final class FrameCapture implements CaptureSource {
             long connection,
             long frame,
             FrameHandling handling,
+            List<Integer> injectedParts,
             int size,
             ByteBuffer bytes) {
         synchronized (this) {
@@ -153,7 +154,8 @@ public final class FrameCapture implements CaptureSource {
             }
             long marker = context.marker().getAsLong();
             long timeNanos = context.nanoTime().getAsLong();
-            queue.add(new CapturedEvent(kind, timeNanos, marker, proxy, connection, frame, handling, size, bytes));
+            queue.add(new CapturedEvent(
+                    kind, timeNanos, marker, proxy, connection, frame, handling, injectedParts, size, bytes));
             queuedBytes += cost(bytes);
         }
         context.listener().run();

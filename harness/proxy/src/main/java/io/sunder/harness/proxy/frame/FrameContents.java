@@ -17,6 +17,7 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.jspecify.annotations.Nullable;
@@ -69,23 +70,26 @@ public final class FrameContents {
             ResponseHeader.parse(frame, api.responseHeaderVersion(version));
         }
 
+        return partitions(newer.read(NewerVersions.empty(api, isRequest), version, frame));
+    }
+
+    /** Returns the partitions in a Fetch or Produce message, in their order; empty for other APIs. */
+    static List<Partition> partitions(ApiMessage message) {
         List<Partition> found = new ArrayList<>();
-        if (api == ApiKeys.FETCH && isRequest) {
-            for (var topic : newer.read(new FetchRequestData(), version, frame).topics()) {
+        if (message instanceof FetchRequestData request) {
+            for (var topic : request.topics()) {
                 topic.partitions().forEach(one -> add(found, topic.topic(), topic.topicId(), one.partition()));
             }
-        } else if (api == ApiKeys.FETCH) {
-            for (var topic : newer.read(new FetchResponseData(), version, frame).responses()) {
+        } else if (message instanceof FetchResponseData response) {
+            for (var topic : response.responses()) {
                 topic.partitions().forEach(one -> add(found, topic.topic(), topic.topicId(), one.partitionIndex()));
             }
-        } else if (api == ApiKeys.PRODUCE && isRequest) {
-            for (var topic :
-                    newer.read(new ProduceRequestData(), version, frame).topicData()) {
+        } else if (message instanceof ProduceRequestData request) {
+            for (var topic : request.topicData()) {
                 topic.partitionData().forEach(one -> add(found, topic.name(), topic.topicId(), one.index()));
             }
-        } else if (api == ApiKeys.PRODUCE) {
-            for (var topic :
-                    newer.read(new ProduceResponseData(), version, frame).responses()) {
+        } else if (message instanceof ProduceResponseData response) {
+            for (var topic : response.responses()) {
                 topic.partitionResponses().forEach(one -> add(found, topic.name(), topic.topicId(), one.index()));
             }
         }

@@ -1,6 +1,5 @@
 package io.sunder.harness.proxy.frame;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,7 +46,7 @@ public final class ProtocolState {
     }
 
     private final ArrayDeque<RequestHead> inFlight = new ArrayDeque<>();
-    private final Map<Integer, ByteBuffer> replacements = new HashMap<>();
+    private final Map<Integer, Rejection> rejections = new HashMap<>();
     private Consumer<RequestHead> responseListener = request -> {};
     private Protocol protocol = Protocol.UNKNOWN;
 
@@ -74,9 +73,9 @@ public final class ProtocolState {
         inFlight.add(request);
     }
 
-    /** Registers a frame that replaces the response with this correlation id. */
-    public void replaceResponse(int correlationId, ByteBuffer frame) {
-        replacements.put(correlationId, frame);
+    /** Registers a request whose response must be replaced. */
+    public void reject(RequestHead request, Rejection rejection) {
+        rejections.put(request.correlationId(), rejection);
     }
 
     /** Sets the listener that receives a request when its response starts to arrive. */
@@ -84,17 +83,17 @@ public final class ProtocolState {
         responseListener = listener;
     }
 
-    public boolean hasReplacements() {
-        return !replacements.isEmpty();
+    public boolean hasRejections() {
+        return !rejections.isEmpty();
     }
 
-    public boolean hasReplacementFor(RequestHead request) {
-        return replacements.containsKey(request.correlationId());
+    public boolean isRejected(RequestHead request) {
+        return rejections.containsKey(request.correlationId());
     }
 
-    /** Removes and returns the replacement response for a request. One must be registered. */
-    public ByteBuffer takeReplacementFor(RequestHead request) {
-        return Objects.requireNonNull(replacements.remove(request.correlationId()));
+    /** Removes and returns the rejection of a request. One must be registered. */
+    public Rejection takeRejection(RequestHead request) {
+        return Objects.requireNonNull(rejections.remove(request.correlationId()));
     }
 
     /** Returns the request with a response's correlation id, and stops tracking it and all earlier requests. */

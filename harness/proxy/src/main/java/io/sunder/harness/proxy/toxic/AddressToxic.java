@@ -4,7 +4,7 @@ import io.sunder.harness.proxy.flow.Flow;
 import io.sunder.harness.proxy.flow.FlowStage;
 import io.sunder.harness.proxy.flow.Toxic;
 import io.sunder.harness.proxy.flow.ToxicMeter;
-import io.sunder.harness.proxy.frame.InjectedError;
+import io.sunder.harness.proxy.frame.FrameBytes;
 import io.sunder.harness.proxy.frame.ProtocolState.RequestHead;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ record AddressToxic(String addresses) implements Toxic.Attributes {
             ApiMessage body = AbstractResponse.parseResponse(
                             frame.duplicate().position(Integer.BYTES).slice(), header)
                     .data();
-            return rewrite(body) ? InjectedError.withSizePrefix(InjectedError.serializeResponse(header, body)) : frame;
+            return rewrite(body) ? FrameBytes.withSizePrefix(FrameBytes.serializeResponse(header, body)) : frame;
         } catch (RuntimeException unreadable) {
             return frame;
         }

@@ -4,7 +4,7 @@ import io.sunder.harness.proxy.flow.Flow;
 import io.sunder.harness.proxy.flow.FlowStage;
 import io.sunder.harness.proxy.flow.Toxic;
 import io.sunder.harness.proxy.flow.ToxicMeter;
-import io.sunder.harness.proxy.frame.InjectedError;
+import io.sunder.harness.proxy.frame.FrameBytes;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -33,7 +33,7 @@ record ApiVersionsDowngradeToxic() implements Toxic.Attributes {
         var data = new ApiVersionsRequestData()
                 .setClientSoftwareName("sunder-link")
                 .setClientSoftwareVersion("1");
-        return InjectedError.withSizePrefix(new ApiVersionsRequest(data, VERSION)
+        return FrameBytes.withSizePrefix(new ApiVersionsRequest(data, VERSION)
                 .serializeWithHeader(
                         new RequestHeader(ApiKeys.API_VERSIONS, VERSION, header.clientId(), header.correlationId())));
     }

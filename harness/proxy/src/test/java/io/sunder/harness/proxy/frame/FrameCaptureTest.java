@@ -22,7 +22,14 @@ class FrameCaptureTest {
                 new FrameCapture.Context(() -> nanos, () -> 0, () -> {}));
         for (int i = 0; i < FRAMES; i++) {
             capture.add(
-                    CapturedEvent.Kind.REQUEST, "p", 0, i, FrameHandling.FORWARDED, 0, ByteBuffer.allocate(1 << 20));
+                    CapturedEvent.Kind.REQUEST,
+                    "p",
+                    0,
+                    i,
+                    FrameHandling.FORWARDED,
+                    List.of(),
+                    0,
+                    ByteBuffer.allocate(1 << 20));
         }
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.proxy.ServerFixture;
+import io.sunder.harness.proxy.frame.ErrorPlaces.Place;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +35,7 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.protocol.types.BoundField;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Struct;
@@ -42,6 +45,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.requests.ResponseHeader;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -216,6 +220,10 @@ class InjectedErrorTest {
             upstream   | 'api':'Produce','error':'NONE'                | Kafka has no error 'NONE'
             upstream   | 'api':'LeaderAndIsr','error':'NOT_CONTROLLER' | Kafka has removed this API
             upstream   | 'api':'SaslHandshake','error':'NOT_CONTROLLER' | they are part of authentication
+            upstream   | 'api':'Fetch','error':'NOT_ENOUGH_REPLICAS'   | no broker answers Fetch with NOT_ENOUGH_REPLICAS; write one of
+            upstream   | 'api':'CreateTopics','error':'INELIGIBLE_REPLICA' | no broker answers CreateTopics
+            upstream   | 'api':'Fetch','error':'FETCH_SESSION_ID_NOT_FOUND','partition':'a-0' | fails a whole Fetch request
+            upstream   | 'api':'ShareFetch','error':'NOT_LEADER_OR_FOLLOWER' | which a link cannot make up
             downstream | 'api':'Produce','error':'NOT_CONTROLLER'      | the stream must be upstream
             """)
     void anErrorThatCannotBeInjectedIsRejected(String stream, String attributes, String reason) throws IOException {
@@ -224,31 +232,63 @@ class InjectedErrorTest {
     }
 
     static Stream<ApiKeys> apis() {
-        return Stream.of(ApiKeys.values()).filter(ApiKeys::hasValidVersion);
+        return Stream.of(ApiKeys.values()).filter(api -> api.hasValidVersion() && !api.name.startsWith("Sasl"));
     }
 
-    /** Every API supports injected errors, so a toxic need not be rejected for its combination of API and error. */
+    /** These need the server's response; see {@link ForwardedErrorsTest}. */
+    private static boolean isForwarded(ApiKeys api, InjectedError error) {
+        return error.ofParts()
+                && Set.of(ApiKeys.FETCH, ApiKeys.PRODUCE, ApiKeys.METADATA).contains(api);
+    }
+
     @ParameterizedTest
     @MethodSource("apis")
-    void aResponseOfEveryApiAndVersionCarriesTheError(ApiKeys api) {
-        for (short version = api.oldestVersion(); version <= api.latestVersion(); version++) {
-            RequestHeader header = new RequestHeader(api, version, "c", 9);
-            Struct body = (Struct) example(api.messageType.requestSchemas()[version]);
-            ByteBuffer request = ByteBuffer.allocate(header.size() + body.sizeOf());
-            request.put(
-                    RequestUtils.serialize(header.data(), header.headerVersion(), header.data(), header.headerVersion())
-                            .slice(0, header.size()));
-            body.writeTo(request);
-            Optional<ByteBuffer> reply =
-                    new InjectedError(Errors.NOT_CONTROLLER).responseTo(request.flip(), NewerVersions.NONE);
-            if (api == ApiKeys.DESCRIBE_LOG_DIRS && version < 3) {
-                assertTrue(reply.isEmpty(), "these versions have no error field");
-                continue;
+    void everyVersionHasEachKindOfErrorInItsPlace(ApiKeys api) {
+        Map<Boolean, InjectedError> kinds = new TreeMap<>();
+        for (Errors code : Errors.values()) {
+            Set<Place> places = ErrorPlaces.of(api, code);
+            if (!places.isEmpty() && !places.contains(Place.STATEFUL)) {
+                InjectedError error = InjectedError.parse(api, code.name(), Optional.empty());
+                kinds.putIfAbsent(error.ofParts(), error);
             }
-            ByteBuffer frame = reply.orElseThrow();
-            assertEquals(frame.remaining() - 4, frame.getInt());
-            AbstractResponse response = AbstractResponse.parseResponse(frame, header);
-            assertTrue(response.errorCounts().containsKey(Errors.NOT_CONTROLLER), api + " " + version);
+        }
+        kinds.values().removeIf(error -> isForwarded(api, error));
+        for (InjectedError error : kinds.values()) {
+            for (short version : api.allVersions()) {
+                assertPlace(new RequestHeader(api, version, "c", 9), error);
+            }
+        }
+    }
+
+    private static void assertPlace(RequestHeader header, InjectedError error) {
+        ApiKeys api = header.apiKey();
+        short version = header.apiVersion();
+        Struct body = (Struct) example(api.messageType.requestSchemas()[version]);
+        ByteBuffer request = ByteBuffer.allocate(header.size() + body.sizeOf());
+        request.put(MessageUtil.toByteBufferAccessor(header.data(), header.headerVersion())
+                .buffer());
+        body.writeTo(request);
+        Optional<Rejection> rejection = error.reject(request.flip(), NewerVersions.NONE, new FetchSessionView());
+        if (api == ApiKeys.DESCRIBE_LOG_DIRS && version < 3) {
+            assertTrue(rejection.isEmpty(), "these versions have no error field");
+            return;
+        }
+        ByteBuffer frame = rejection
+                .orElseThrow()
+                .response()
+                .apply(ByteBuffer.allocate(0))
+                .orElseThrow()
+                .frame();
+        assertEquals(frame.remaining() - 4, frame.getInt());
+        String where = api + " " + version + " " + error;
+        String received =
+                AbstractResponse.parseResponse(frame.duplicate(), header).data().toString();
+        assertTrue(received.contains("rrorCode=" + error.error().code()), where);
+        ResponseHeader.parse(frame, api.responseHeaderVersion(version));
+        Struct response = api.messageType.responseSchemas()[version].read(frame);
+        boolean hasParts = Stream.of(response.schema().fields()).anyMatch(field -> field.def.type.isArray());
+        if (error.ofParts() && hasParts && response.hasField("error_code")) {
+            assertEquals((short) 0, response.get("error_code"), where);
         }
     }
 

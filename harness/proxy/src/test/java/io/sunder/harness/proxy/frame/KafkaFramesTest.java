@@ -423,7 +423,7 @@ class KafkaFramesTest {
 
     @Test
     void anErrorReplacesAResponseThatComesInPiecesAlsoWhenItsToxicIsGone() throws IOException {
-        add("kafka_error", "upstream", "'api':'Fetch','error':'NOT_LEADER_OR_FOLLOWER'");
+        add("kafka_error", "upstream", "'api':'Fetch','error':'UNKNOWN_SERVER_ERROR'");
         send(client, fetch(2, 0));
         DataInputStream atServer = new DataInputStream(server.getInputStream());
         RequestHeader placeholder = RequestHeader.parse(ByteBuffer.wrap(atServer.readNBytes(atServer.readInt())));
@@ -438,7 +438,7 @@ class KafkaFramesTest {
         AbstractResponse reply = AbstractResponse.parseResponse(
                 ByteBuffer.wrap(atClient.readNBytes(atClient.readInt())),
                 new RequestHeader(ApiKeys.FETCH, (short) 17, "c", 2));
-        assertEquals(Map.of(Errors.NOT_LEADER_OR_FOLLOWER, 1), reply.errorCounts());
+        assertEquals(Map.of(Errors.UNKNOWN_SERVER_ERROR, 1), reply.errorCounts());
         assertArrives(client, response(3, 1));
     }
 

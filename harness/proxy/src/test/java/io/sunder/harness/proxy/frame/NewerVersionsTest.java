@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sunder.harness.proxy.frame.NewerVersions.Definition;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
@@ -83,9 +84,11 @@ class NewerVersionsTest {
                 .put(body())
                 .flip();
 
-        ByteBuffer response = new InjectedError(Errors.NOT_COORDINATOR)
-                .responseTo(request, newer)
-                .orElseThrow();
+        ByteBuffer response = InjectedError.parse(ApiKeys.END_TXN, "NOT_COORDINATOR", Optional.empty())
+                .reject(request, newer, new FetchSessionView())
+                .flatMap(rejection -> rejection.response().apply(ByteBuffer.allocate(0)))
+                .orElseThrow()
+                .frame();
 
         assertThat(response.getInt()).isEqualTo(response.remaining());
         assertThat(ResponseHeader.parse(response, (short) 1).correlationId()).isEqualTo(5);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import io.sunder.harness.proxy.frame.InjectedError;
+import io.sunder.harness.proxy.frame.FrameBytes;
 import io.sunder.harness.proxy.frame.ProtocolState;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -105,7 +105,7 @@ class AddressToxicTest {
     private static void assertRewritten(ApiMessage response, short version) {
         RequestHeader header = new RequestHeader(ApiKeys.forId(response.apiKey()), version, "", 7);
         var request = new ProtocolState.RequestHead(response.apiKey(), version, 7, "");
-        ByteBuffer frame = InjectedError.withSizePrefix(RequestUtils.serialize(
+        ByteBuffer frame = FrameBytes.withSizePrefix(RequestUtils.serialize(
                 header.toResponseHeader().data(), header.toResponseHeader().headerVersion(), response, version));
 
         assertSame(frame, new AddressToxic("far:11=nearer:2").rewritten(request, frame));

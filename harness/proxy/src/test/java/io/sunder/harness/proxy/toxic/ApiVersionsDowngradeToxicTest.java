@@ -3,7 +3,7 @@ package io.sunder.harness.proxy.toxic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import io.sunder.harness.proxy.frame.InjectedError;
+import io.sunder.harness.proxy.frame.FrameBytes;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class ApiVersionsDowngradeToxicTest {
     private static ByteBuffer frame(AbstractRequest request) {
-        return InjectedError.withSizePrefix(
+        return FrameBytes.withSizePrefix(
                 request.serializeWithHeader(new RequestHeader(request.apiKey(), request.version(), "me", 7)));
     }
 

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.sunder.harness.proxy.flow.FlowStage;
+import io.sunder.harness.proxy.frame.FetchSessionView;
 import io.sunder.harness.proxy.frame.InjectedError;
 import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.harness.proxy.frame.ProtocolState;
 import java.nio.ByteBuffer;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -28,7 +30,8 @@ class HostileFramesTest {
         var topics = Collections.nCopies(500_000, new MetadataRequestTopic().setName(""));
         ByteBuffer frame = new MetadataRequest(new MetadataRequestData().setTopics(topics), version)
                 .serializeWithHeader(new RequestHeader(ApiKeys.METADATA, version, "", 1));
-        assertThatThrownBy(() -> new InjectedError(Errors.UNKNOWN_SERVER_ERROR).responseTo(frame, NewerVersions.NONE))
+        assertThatThrownBy(() -> new InjectedError(Errors.UNKNOWN_SERVER_ERROR, false, Optional.empty())
+                        .reject(frame, NewerVersions.NONE, new FetchSessionView()))
                 .hasMessageContaining("fields");
     }
 

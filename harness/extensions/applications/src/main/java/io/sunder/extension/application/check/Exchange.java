@@ -85,7 +85,9 @@ final class Exchange {
 
     /** Returns whether the broker received the request and did not reject it. */
     boolean mayHaveSucceeded(String partition) {
-        return reachedBroker() && error(partition).isEmpty();
+        return reachedBroker()
+                && !request.isInjected(partition)
+                && error(partition).isEmpty();
     }
 
     /** Returns the sequence numbers of the request and the response. */
