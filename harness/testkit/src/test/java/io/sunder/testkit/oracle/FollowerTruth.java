@@ -24,6 +24,22 @@ public record FollowerTruth(
                     .orElse(states.getFirst());
         }
 
+        /** Returns whether a replica has removed an entry in a cleanup, and no fault has destroyed its data since. */
+        boolean hasCleaned(int node, LogEntry entry, long nanos) {
+            long lastLoss = clients.faults().stream()
+                    .filter(fault -> fault.beginNanos() <= nanos)
+                    .filter(fault -> fault.effect("data-loss").valueStream().anyMatch(id -> id.asInt() == node))
+                    .mapToLong(ClientOperations.InjectedFault::doneNanos)
+                    .max()
+                    .orElse(Long.MIN_VALUE);
+            return tree.drops().stream()
+                    .anyMatch(drop -> drop.entry().equals(entry)
+                            && drop.node() == node
+                            && !drop.fromTail()
+                            && lastLoss < drop.nanos()
+                            && drop.nanos() <= nanos);
+        }
+
         long startOffset(int node, long nanos) {
             long deleted = clients.faults().stream()
                     .filter(fault -> fault.witnessed() && fault.doneNanos() <= nanos)
@@ -45,10 +61,7 @@ public record FollowerTruth(
         times.add(end);
         logs.states.forEach(state -> times.add(state.nanos()));
         logs.tree.drops().forEach(drop -> times.add(drop.nanos()));
-        entries.stream()
-                .flatMap(entry -> entry.holdings.stream())
-                .filter(held -> held.node() == broker)
-                .forEach(held -> times.add(held.fromNanos()));
+        times.addAll(logs.tree.endOffsets(broker).tailMap(0L).keySet());
         long lag = 0;
         long lagOfOffsets = 0;
         for (long time : times.headSet(end, true)) {
@@ -79,16 +92,22 @@ public record FollowerTruth(
     private static List<LogEntry> lacked(Logs logs, List<LogEntry> entries, int leader, int follower, long nanos) {
         List<LogEntry> lacked = new ArrayList<>();
         long start = logs.startOffset(leader, nanos);
-        LogEntry first = null;
-        for (LogEntry entry : entries.reversed()) {
-            if (entry.offset() < start || (entry.isHeld(leader, nanos) && entry.isHeld(follower, nanos))) {
-                break;
-            } else if (entry.isHeld(leader, nanos)) {
-                first = entry;
-            }
-        }
+        long end = entries.stream()
+                .filter(entry -> entry.isHeld(follower, nanos) && !entry.isHeld(leader, nanos))
+                .mapToLong(LogEntry::offset)
+                .filter(offset -> logs.tree.between(offset - 1, offset + 1).stream()
+                        .anyMatch(other -> other.isHeld(leader, nanos)))
+                .reduce(logs.tree.endOffsets(follower).floorEntry(nanos).getValue(), Math::min);
+        LogEntry first = entries.stream()
+                .filter(entry -> entry.offset() >= Math.max(start, end) && entry.isHeld(leader, nanos))
+                // After a truncation into a compacted segment, the log ends beyond the last entry of its files.
+                .filter(entry -> !logs.hasCleaned(follower, entry, nanos))
+                .findFirst()
+                .orElse(null);
         for (LogEntry entry = first;
-                entry != null && entry.offset() >= start && !entry.isHeld(follower, nanos);
+                entry != null
+                        && entry.offset() >= start
+                        && (entry.offset() >= end || entry.firstHeldNanos(follower) > nanos);
                 entry = entry.parent.orElse(null)) {
             lacked.add(entry);
         }

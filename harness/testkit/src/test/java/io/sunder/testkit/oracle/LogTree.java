@@ -30,6 +30,7 @@ final class LogTree {
     private static final class Replica {
         private final ReplicaFiles files = new ReplicaFiles();
         private final IdentityHashMap<RecordBatch, List<LogEntry>> decoded = new IdentityHashMap<>();
+        private final NavigableMap<Long, Long> endOffsets = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
         private NavigableMap<Long, LogEntry> log = new TreeMap<>();
     }
 
@@ -57,6 +58,7 @@ final class LogTree {
     private void update(Replica replica, int node, long nanos) {
         NavigableMap<Long, LogEntry> before = replica.log;
         replica.log = new TreeMap<>();
+        replica.endOffsets.put(nanos, replica.files.endOffset());
         for (RecordBatch batch : replica.files.batches()) {
             if (replica.decoded.containsKey(batch)) {
                 replica.decoded.get(batch).forEach(entry -> replica.log.put(entry.offset(), entry));
@@ -121,6 +123,11 @@ final class LogTree {
     /** Returns the log end offset of a replica at the end of the run. */
     long endOffset(int node) {
         return replicas.get(node).files.endOffset();
+    }
+
+    /** Returns the log end offsets of a replica, by the time from which it had them. */
+    NavigableMap<Long, Long> endOffsets(int node) {
+        return replicas.computeIfAbsent(node, _ -> new Replica()).endOffsets;
     }
 
     List<Drop> drops() {

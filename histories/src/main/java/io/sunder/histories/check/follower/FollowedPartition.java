@@ -12,7 +12,6 @@ import io.sunder.histories.verdict.TimeBounds;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
 
 /** The leader and the replicas of one partition, as the evidence so far shows them. Times are in nanoseconds. */
 final class FollowedPartition {
-    final LeaderLog log = new LeaderLog();
+    final LeaderLog log;
 
     private final String name;
     private final IntFunction<ReplicaListener> listeners;
@@ -38,8 +37,9 @@ final class FollowedPartition {
     private boolean knowsAssignment;
     private boolean deleted;
 
-    FollowedPartition(String name, Set<Integer> brokers, IntFunction<ReplicaListener> listeners) {
+    FollowedPartition(String name, boolean mayLoseStart, Set<Integer> brokers, IntFunction<ReplicaListener> listeners) {
         this.name = name;
+        this.log = new LeaderLog(mayLoseStart);
         this.listeners = listeners;
         brokers.forEach(this::replica);
     }
@@ -77,10 +77,11 @@ final class FollowedPartition {
         leader = ObservedState.NO_LEADER;
         update(nanos);
         if (node >= 0 && logOwner >= 0 && node != logOwner) {
-            replica(logOwner).lag.had(log.endOffset(), nanos);
-            replica(logOwner).lag.mayHave(ReplicaLag.UNBOUNDED);
+            ReplicaLag deposed = replica(logOwner).lag;
+            deposed.had(log.endOffset(), nanos);
+            deposed.mayHave(ReplicaLag.UNBOUNDED);
             ReplicaLag elected = replica(node).lag;
-            truncate(Math.max(0, elected.has()), elected.mayHave());
+            truncate(Math.max(0, elected.has()), elected.hasDiverged() ? ReplicaLag.UNBOUNDED : elected.mayHave());
         }
         if (node >= 0) {
             replica(node).catchUp.end(nanos, true);
@@ -95,15 +96,17 @@ final class FollowedPartition {
     private void truncate(long certain, long possible) {
         log.truncate(certain);
         for (FollowedReplica replica : replicas.values()) {
-            replica.lag.limit(certain, possible);
+            replica.lag.leaderChanged(certain, possible);
             replica.catchUp.leaderTruncated(certain);
         }
     }
 
     /** Tells each replica whether it follows a running leader. */
     private void update(long nanos) {
-        boolean served =
-                leader >= 0 && !deleted && replica(leader).downSinceNanos.isEmpty();
+        boolean served = leader >= 0
+                && !deleted
+                && !replica(leader).down
+                && !replica(leader).lag.isDamaged();
         for (FollowedReplica replica : replicas.values()) {
             boolean follows = served && replica.assigned && replica.broker != leader;
             replica.lag.setFollowing(follows, nanos);
@@ -121,31 +124,44 @@ final class FollowedPartition {
         replicas.values().forEach(replica -> replica.lag.measure(nanos));
     }
 
-    /** Notes a response of the leader, with its log start offset. */
+    /** Notes a response of the leader, with its log start offset, or -1 if that is unchanged. */
     void served(long startOffset, long nanos) {
         running(leader, nanos, nanos);
         if (startOffset > log.startOffset()) {
-            measure(nanos);
-            log.startsAt(startOffset);
+            replicas.values().forEach(replica -> replica.lag.measureBeforeChange(nanos));
         }
+        log.startsAt(Math.max(startOffset, log.startOffset()), nanos);
     }
 
-    /** Notes that a broker ran at one time, which became known at another. */
+    /** Notes evidence of what a broker had at one time, which became known at another. */
     void running(int broker, long atNanos, long nanos) {
-        if (replica(broker).downSinceNanos.orElse(Long.MAX_VALUE) < atNanos) {
-            replica(broker).downSinceNanos = OptionalLong.empty();
+        FollowedReplica replica = replica(broker);
+        if ((replica.down || replica.lag.isDamaged()) && atNanos >= replica.restartNanos) {
+            replica.down = false;
+            replica.lag.setDamaged(false);
             update(nanos);
         }
     }
 
-    void exited(int broker, long nanos) {
+    /** Notes that a fault may have shortened a replica's log. */
+    void damaged(int broker, long nanos) {
+        if (replicas.containsKey(broker)) {
+            replica(broker).lag.setDamaged(true);
+            replica(broker).restartNanos = Math.max(nanos, replica(broker).restartNanos);
+            update(nanos);
+        }
+    }
+
+    /** Notes the exit of a broker, with the time of its next start. A link can show its last messages later. */
+    void exited(int broker, long restartNanos, long nanos) {
         if (replicas.containsKey(broker)) {
             if (broker == leader) {
                 settle(nanos);
             } else {
                 replica(broker).settle(leader, nanos);
             }
-            replica(broker).downSinceNanos = OptionalLong.of(nanos);
+            replica(broker).down = true;
+            replica(broker).restartNanos = restartNanos;
             update(nanos);
         }
     }
@@ -158,8 +174,8 @@ final class FollowedPartition {
             return;
         } else if (report.broker() == logOwner) {
             // The time of a role change is from the broker's log, and less exact than that of the other evidence.
-            if (log.hadSince(offset) < fromNanos && (report.isPolled() || replica.downSinceNanos.isPresent())) {
-                measure(nanos);
+            if (log.hadSince(offset) < fromNanos && (report.isPolled() || replica.down || replica.lag.isDamaged())) {
+                replicas.values().forEach(each -> each.lag.measureBeforeChange(nanos));
                 truncate(offset, traced ? offset : ReplicaLag.UNBOUNDED);
             }
             log.had(offset, nanos);

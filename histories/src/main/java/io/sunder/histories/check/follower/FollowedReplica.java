@@ -30,8 +30,10 @@ final class FollowedReplica {
     boolean assigned = true;
     boolean wasFollower;
 
-    /** The time of the exit of the replica's process, if nothing has shown that it runs again. */
-    OptionalLong downSinceNanos = OptionalLong.empty();
+    /** After an exit or a loss of data, only evidence from this time on shows that the replica runs, and what it has. */
+    long restartNanos = Long.MIN_VALUE;
+
+    boolean down;
 
     /** The latest time at which the replica is known to have run, with the end offset {@link ReplicaLag#has}. */
     long activeNanos;
@@ -71,7 +73,7 @@ final class FollowedReplica {
         lag.limit(offset, offset);
         if (offset <= lag.has() || now.lastFetchedEpoch() >= leaderEpoch) {
             log.had(offset, nanos);
-            lag.had(offset, nanos);
+            lag.agreed(offset, nanos);
             lag.mayHave(offset);
         }
         lag.lacked(offset, nanos);
@@ -107,7 +109,7 @@ final class FollowedReplica {
                 lag.limit(diverging, diverging);
             } else if (!failed && exchange.response().isPresent() && asked.fetchOffset() > lag.has()) {
                 log.had(asked.fetchOffset(), nanos);
-                lag.had(asked.fetchOffset(), exchange.request().timeNanos());
+                lag.agreed(asked.fetchOffset(), exchange.request().timeNanos());
                 ran(activeNanos, nanos);
             }
             lag.lacked(lag.mayHave(), nanos);

@@ -63,9 +63,9 @@ final class FollowerFetches {
                 }
                 FollowedReplica replica = partition.replica(follower);
                 members.add(new Member(partition, replica, position));
-                partition.running(follower, request.timeNanos(), request.timeNanos());
                 if (partition.isLedBy(leader)) {
                     replica.requested(exchange, position, partition.firstEpoch());
+                    partition.running(follower, request.timeNanos(), request.timeNanos());
                 }
                 any = true;
             }
@@ -99,6 +99,13 @@ final class FollowerFetches {
                 }
                 partition.log.had(end, response.timeNanos());
                 partition.served(result.logStartOffset(), response.timeNanos());
+            }
+        }
+        for (Member member : fetcher.members) {
+            if (member.partition.isLedBy(response.fromNode())
+                    && body.error().equals(MessageBody.NO_ERROR)
+                    && exchange.result(member.position.partition()).isEmpty()) {
+                member.partition.served(-1, response.timeNanos());
             }
         }
         await(fetcher, response);

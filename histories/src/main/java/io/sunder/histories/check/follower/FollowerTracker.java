@@ -4,12 +4,15 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeIncarnations;
+import io.sunder.histories.check.timeline.NodeIncarnations.Incarnation;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.TopicIncarnations;
+import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MessageDelivery;
 import io.sunder.histories.trace.MetadataChange;
@@ -75,18 +78,20 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
         names.stream().filter(history.cluster().partitions()::contains).forEach(name -> add(name, listeners));
         current.putAll(partitions);
         NodeIncarnations nodes = history.cluster().incarnations();
-        brokers.stream()
-                .flatMap(id -> nodes.of(id).stream())
-                .filter(process -> process.exitedEvent() != EventIndex.NEVER)
-                .forEach(process -> inAll(
-                        history.times().time(process.exitedEvent()),
-                        (partition, nanos) -> partition.exited(process.node(), nanos)));
+        brokers.forEach(broker -> addExits(nodes.of(broker)));
         List<RecordedFault> active = new ArrayList<>();
         for (RecordedFault fault : history.cluster().nodes().faults()) {
             PartitionStep change =
                     (partition, nanos) -> partition.faultChanged(fault, active, nodes.controllers(), nanos);
             at(fault.beginTime(), _ -> active.add(fault));
             inAll(fault.beginTime(), change);
+            for (int broker : brokers) {
+                if (fault.effects().on(broker, Effect.DATA_LOSS, Effect.CORRUPTION)) {
+                    inAll(
+                            fault.witnessTime().orElse(fault.beginTime()),
+                            (partition, nanos) -> partition.damaged(broker, nanos));
+                }
+            }
             fault.endTime().ifPresent(end -> {
                 at(end, _ -> active.remove(fault));
                 inAll(end, change);
@@ -110,8 +115,10 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
 
     private void add(String name, BiFunction<String, Integer, ReplicaListener> listeners) {
         PartitionTimeline timeline = history.cluster().partition(name);
+        boolean mayLoseStart = history.contract(name).retention() == Contract.RecordRetention.LIMITED
+                || history.faults().deletedBefore(name, EventIndex.NEVER) > 0;
         FollowedPartition partition =
-                new FollowedPartition(name, timeline.replicas(), broker -> listeners.apply(name, broker));
+                new FollowedPartition(name, mayLoseStart, timeline.replicas(), broker -> listeners.apply(name, broker));
         partitions.put(name, partition);
         brokers.addAll(timeline.replicas());
         List<Phase> phases = timeline.phases();
@@ -138,6 +145,20 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
         history.faults()
                 .topicDeletion(name)
                 .ifPresent(fault -> at(fault.beginTime(), nanos -> partition.end(nanos, true)));
+    }
+
+    private void addExits(List<Incarnation> processes) {
+        for (int i = 0; i < processes.size(); i++) {
+            Incarnation process = processes.get(i);
+            long restart = i + 1 < processes.size()
+                    ? history.times().time(processes.get(i + 1).startedEvent())
+                    : Long.MAX_VALUE;
+            if (process.exitedEvent() != EventIndex.NEVER) {
+                inAll(
+                        history.times().time(process.exitedEvent()),
+                        (partition, nanos) -> partition.exited(process.node(), restart, nanos));
+            }
+        }
     }
 
     private boolean isTraced() {

@@ -24,8 +24,15 @@ final class LeaderLog {
     /** The batches that were sent to the leader and have no known offset, with their earliest append, by checksum. */
     private final Map<Long, LongSupplier> offered = new HashMap<>();
 
+    private final boolean mayLoseStart;
     private long startOffset;
+    private long startKnownNanos;
     private long endOffset;
+
+    /** Creates an empty log, from which retention or a request may or may not delete the oldest records. */
+    LeaderLog(boolean mayLoseStart) {
+        this.mayLoseStart = mayLoseStart;
+    }
 
     /** Returns the highest end offset that the log is known to have reached. */
     long endOffset() {
@@ -42,8 +49,15 @@ final class LeaderLog {
         return startOffset;
     }
 
-    void startsAt(long offset) {
+    /** Notes that the log began at an offset at a time. */
+    void startsAt(long offset, long nanos) {
         startOffset = offset;
+        startKnownNanos = nanos;
+    }
+
+    /** Returns the latest time, up to a given one, at which the log certainly had the records from its known start. */
+    long keptUntil(long nanos) {
+        return mayLoseStart ? Math.min(nanos, startKnownNanos) : nanos;
     }
 
     /** Notes that the leader had the records below an offset at a time. */
@@ -113,7 +127,7 @@ final class LeaderLog {
         return count == 0 ? 0 : notPassedNanos.getLong(count - 1);
     }
 
-    /** Continues with a log that has only the records below an offset in common with this one. */
+    /** Continues with a log of which only the records below an offset are known to be those of this one. */
     void truncate(long offset) {
         offered.clear();
         if (offset < endOffset) {
@@ -125,8 +139,8 @@ final class LeaderLog {
             }
             endOffset = offset;
         }
-        startOffset = Math.min(startOffset, offset);
-        notPassed.size(countAtMost(notPassed, endOffset));
+        startsAt(0, 0);
+        notPassed.size(countAtMost(notPassed, endOffset - 1));
         notPassedNanos.size(notPassed.size());
     }
 }

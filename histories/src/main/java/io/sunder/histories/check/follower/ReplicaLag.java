@@ -19,6 +19,13 @@ final class ReplicaLag {
 
     private long mayHave = UNBOUNDED;
     private boolean following;
+
+    /** Whether a fault may have shortened its log since {@link #has} was known. */
+    private boolean damaged;
+
+    /** Whether it may have further records, of an earlier leader. */
+    private boolean diverged;
+
     private long atLeastNanos;
     private long atMostNanos;
     private long records;
@@ -47,8 +54,41 @@ final class ReplicaLag {
 
     /** Sets whether the replica is assigned, and another one is a running leader. Only then can it lag. */
     void setFollowing(boolean now, long nanos) {
-        measure(nanos);
+        if (following && !now) {
+            measureBeforeChange(nanos);
+        }
         following = now;
+    }
+
+    /** Measures before the leader's log changes, after which a loss of the replica no longer shows in its lag. */
+    void measureBeforeChange(long nanos) {
+        measure(nanos);
+        boundAbove(damaged ? 0 : has, nanos);
+    }
+
+    boolean isDamaged() {
+        return damaged;
+    }
+
+    void setDamaged(boolean now) {
+        damaged = now;
+    }
+
+    boolean hasDiverged() {
+        return diverged;
+    }
+
+    /** Notes that the leader's log has been replaced by one whose end offset lies between two bounds. */
+    void leaderChanged(long certain, long possible) {
+        mayHave = (diverged && possible == UNBOUNDED) ? UNBOUNDED : mayHave;
+        diverged |= mayHave > certain;
+        limit(certain, possible);
+    }
+
+    /** Notes that the replica, in a fetch, agrees with the leader and ends at an offset. */
+    void agreed(long offset, long nanos) {
+        had(offset, nanos);
+        diverged = false;
     }
 
     /** Lowers both bounds. */
@@ -60,7 +100,7 @@ final class ReplicaLag {
     /** Notes that the replica had exactly the records below an offset at a time, as far as that is certain. */
     void had(long offset, long nanos) {
         if (offset > has && has < log.endOffset()) {
-            boundAbove(nanos);
+            boundAbove(has, nanos);
         }
         if (offset > has && has != UNKNOWN) {
             catchUp.copied();
@@ -70,28 +110,29 @@ final class ReplicaLag {
     }
 
     /** Notes that the replica lacked the record at an offset at a time. */
-    void lacked(long offset, long nanos) {
+    void lacked(long offset, long atNanos) {
         if (!following || offset == UNBOUNDED) {
             return;
         }
+        long nanos = log.keptUntil(atNanos);
         long since = log.hadSince(offset);
         long ageNanos = since < nanos ? nanos - since : 0;
         long lacking = since > nanos ? 0 : log.endOffsetAt(nanos) - Math.max(offset, log.startOffset());
         atLeastNanos = Math.max(atLeastNanos, ageNanos);
         records = Math.max(records, lacking);
-        catchUp.lacked(Math.max(offset, log.startOffset()), nanos);
+        catchUp.lacked(Math.max(offset, log.startOffset()), atNanos);
         listener.lagged(nanos, lacking, ageNanos);
     }
 
     /** Measures both bounds at a time at which they hold. */
     void measure(long nanos) {
         lacked(mayHave, nanos);
-        boundAbove(nanos);
+        boundAbove(has, nanos);
     }
 
-    private void boundAbove(long nanos) {
+    private void boundAbove(long offset, long nanos) {
         if (following) {
-            atMostNanos = Math.max(atMostNanos, nanos - Math.min(nanos, log.lackedUntil(has)));
+            atMostNanos = Math.max(atMostNanos, nanos - Math.min(nanos, log.lackedUntil(offset)));
         }
     }
 
@@ -101,6 +142,6 @@ final class ReplicaLag {
 
     /** Returns the longest lag. It has no upper bound if the replica may still be behind. */
     TimeBounds longest() {
-        return TimeBounds.ofNanos(atLeastNanos, atMostNanos, !following || has >= log.endOffset());
+        return TimeBounds.ofNanos(atLeastNanos, atMostNanos, !following || (has >= log.endOffset() && !damaged));
     }
 }
