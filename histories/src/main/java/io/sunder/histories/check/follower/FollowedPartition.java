@@ -305,6 +305,7 @@ final class FollowedPartition {
     /** Ends all measurements, because a fault deletes the topic or because the run ends. */
     void end(long nanos, boolean deletion) {
         settle(nanos);
+        measure(nanos);
         deleted |= deletion;
         update(nanos);
         for (FollowedReplica replica : replicas.values()) {

@@ -5,6 +5,8 @@ import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.history.FollowerLimit;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryException;
@@ -13,6 +15,7 @@ import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.FollowerLimitResult;
+import io.sunder.histories.verdict.FollowerResult;
 import io.sunder.histories.verdict.FollowerText;
 import io.sunder.histories.verdict.Followers;
 import io.sunder.histories.verdict.UnknownReason;
@@ -22,11 +25,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Reports how the followers fared, the limits that they exceeded, and the figures of those that a wait gave up on. */
 public final class FollowerCheck {
     private static final String BROKER = "broker-";
+    private static final int MAX_EVENTS = 8;
 
     private final HistoryIndex history;
     private final FollowerTracker tracker;
@@ -109,12 +115,29 @@ public final class FollowerCheck {
                 .map(Ruling::undecided)
                 .orElse(Ruling.FORBIDDEN);
         result.exceeded().forEach((broker, text) -> {
-            long nanos = followers.broker(broker).orElseThrow().bottlenecks().stream()
-                    .mapToLong(first -> TimeUnit.MILLISECONDS.toNanos(first.fromMs()))
-                    .findFirst()
-                    .orElse(history.times().lastTime());
-            report.add(Anomaly.of(kind, ruling, BROKER + broker, () -> text, 0).aloneAt(nanos));
+            long[] events = events(followers.broker(broker).orElseThrow());
+            report.add(Anomaly.of(kind, ruling, BROKER + broker, () -> text, events)
+                    .aloneAt(history.times().time(events[0])));
         });
+    }
+
+    /** Returns the first events that show a follower's faults and its changes in the ISR, or else the last event. */
+    private long[] events(FollowerResult follower) {
+        PartitionTimeline timeline = history.cluster().partition(follower.partition());
+        List<Phase> phases = timeline.phases();
+        int broker = follower.broker();
+        LongStream changes = IntStream.range(1, phases.size())
+                .filter(i -> phases.get(i).hasInIsr(broker) != phases.get(i - 1).hasInIsr(broker))
+                .mapToLong(i -> phases.get(i).observedEvent());
+        LongStream faults = history.cluster().nodes().faults().stream()
+                .filter(fault -> fault.effects().disturbs(broker, timeline.replicas()))
+                .flatMapToLong(
+                        fault -> LongStream.concat(LongStream.of(fault.beginIndex()), fault.endIndex().stream()));
+        long[] events =
+                LongStream.concat(changes, faults).sorted().limit(MAX_EVENTS).toArray();
+        return events.length > 0
+                ? events
+                : new long[] {Math.max(0, history.summary().events() - 1)};
     }
 
     /** Returns the brokers of an id, or of a name of the scenario. */

@@ -13,12 +13,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** A run of one partition, which broker 1 leads at first. Its trace has times in milliseconds. */
 final class FollowedRun {
     final TraceBuilder trace = new TraceBuilder();
     String limits = "";
     String events = "";
+    List<String> lastLines = List.of();
     boolean traced = true;
 
     private final Path directory;
@@ -64,7 +67,10 @@ final class FollowedRun {
             if (traced) {
                 trace.write(directory.resolve(TraceFile.NAME));
             }
-            return HistoryCheck.check(Files.write(directory.resolve("history.jsonl"), HistoryText.lines(text)));
+            return HistoryCheck.check(Files.write(
+                    directory.resolve("history.jsonl"),
+                    Stream.concat(HistoryText.lines(text).stream(), lastLines.stream())
+                            .toList()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -81,6 +81,17 @@ class FollowerLimitsTest {
     }
 
     @Test
+    void aWaitThatEndsInVainGivesTheFiguresOfItsFollower() {
+        run.lastLines = List.of("""
+                {"index":99,"time":20100000000,"process":"nemesis","type":"info","f":"wait","value":{"id":"wait",\
+                "phase":"note","targets":[],"nanos":1,"reached":false,"description":"waited",\
+                "followers":[{"broker":3,"partition":"orders-0"}]}}""");
+        assertThat(run.verdict().unknownMessages())
+                .contains(
+                        "broker 3 was up to 1 record behind in orders-0 (5.0 s, 100 B), and outside the ISR for 4.5 s");
+    }
+
+    @Test
     void aLimitOnLagDoesNotPassWithoutATraceOrPolls() {
         run.limits = "max-follower-lag-ms={'all':60000}";
         run.traced = false;
