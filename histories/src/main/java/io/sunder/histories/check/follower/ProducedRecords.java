@@ -65,7 +65,7 @@ final class ProducedRecords {
         }
         for (ProduceApi.Records records : body.partitions()) {
             FollowedPartition partition = partitions.apply(records.partition());
-            if (partition != null && partition.isLedBy(request.toNode())) {
+            if (partition != null && partition.isLedBy(request.toNode()) && !request.isInjected(records.partition())) {
                 records.batches().forEach(batch -> partition.log.offered(batch.checksum(), offer::earliestNanos));
             }
         }

@@ -126,10 +126,9 @@ final class ClientObstacles {
     }
 
     private static Optional<OutageCause> error(Exchange last, String partition, int leader, Moment moment) {
-        boolean injected = last.request.handling() == TraceMessage.Handling.INTERCEPTED;
         return last.error(partition, moment.sinceNanos())
                 .filter(_ -> last.request.toNode() == leader)
-                .map(error -> new OutageCause.ErrorResponse(leader, error, injected));
+                .map(error -> new OutageCause.ErrorResponse(leader, error, last.isInjected(partition)));
     }
 
     private static Optional<OutageCause> unanswered(Exchange exchange, Moment moment) {

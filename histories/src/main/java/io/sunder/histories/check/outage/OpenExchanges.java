@@ -65,6 +65,11 @@ final class OpenExchanges {
             return Optional.ofNullable(ofAll.equals(MessageBody.NO_ERROR) ? errors.get(partition) : ofAll);
         }
 
+        /** Returns whether the link, and not the server, has answered for a partition. */
+        boolean isInjected(String partition) {
+            return request.isInjected(partition) || (response != null && response.isInjected(partition));
+        }
+
         boolean isSuccessful() {
             return stage == Stage.ANSWERED && errors.isEmpty() && error("", 0).isEmpty();
         }
