@@ -59,7 +59,7 @@ class ReportChartsIT {
         return browser.texts("#plots figure:first-of-type .key");
     }
 
-    /** Returns the time of each column of pixels that has a colour of the page, in seconds. */
+    /** Returns the time of each column of pixels that has a colour of the page, also if shaded, in seconds. */
     private List<Double> timesWith(String chart, String colour) {
         List<?> times = (List<?>) browser.driver.executeScript("""
                 const [canvas, plot] = ['canvas', '.u-over'].map(part => arguments[0].querySelector(part));
@@ -67,7 +67,7 @@ class ReportChartsIT {
                 const {data} = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
                 const columns = new Set();
                 for (let i = 0; i < data.length; i += 4) {
-                  if (data[i + 3] && wanted.every((part, j) => Math.abs(data[i + j] - part) < 8)) columns.add(i / 4 % canvas.width);
+                  if (data[i + 3] && wanted.every((part, j) => Math.abs(data[i + j] - part) < 40)) columns.add(i / 4 % canvas.width);
                 }
                 return [...columns].map(x => (x - plot.offsetLeft) / plot.offsetWidth * report.data.to / 1000);
                 """, browser.one(chart), colour);
