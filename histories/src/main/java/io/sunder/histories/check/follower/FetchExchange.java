@@ -58,6 +58,12 @@ public final class FetchExchange {
                 : Optional.of(ofAll);
     }
 
+    /** Returns whether there is neither a part for a partition, nor an error for all. */
+    boolean hasNothingFor(String partition) {
+        return !results.containsKey(partition)
+                && (response == null || response.body().error().equals(MessageBody.NO_ERROR));
+    }
+
     boolean isDelivered() {
         return deliveredNanos != NOT_YET;
     }

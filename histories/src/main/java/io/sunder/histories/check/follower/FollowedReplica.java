@@ -86,6 +86,23 @@ final class FollowedReplica {
         ran(nanos, nanos);
     }
 
+    /** Returns whether the follower is known to have all records, so that a fetch at its offset shows nothing new. */
+    boolean isIdleAt(long offset) {
+        return offset >= log.endOffset()
+                && offset == lag.has()
+                && offset == lag.mayHave()
+                && pause == Kind.NO_FETCH
+                && !(down || lag.isDamaged() || catchUp.isOpen());
+    }
+
+    /** Handles a request of a follower that {@linkplain #isIdleAt is idle}, with the same position as the last. */
+    void repeated(FetchExchange exchange, FetchApi.Position same) {
+        position = same;
+        open = exchange;
+        connection = exchange.request().connection();
+        activeNanos = exchange.request().timeNanos();
+    }
+
     /** Notes that a request has left the partition out. Kafka's fetcher does so to keep to a throttle. */
     void leftOut() {
         if (pause == Kind.NO_FETCH && absences.isAbsent()) {
@@ -96,6 +113,11 @@ final class FollowedReplica {
     /** Handles the end of an exchange that included the partition: its response has arrived, or never will. */
     void ended(FetchExchange exchange, FetchApi.Position asked, int leader, long nanos) {
         String name = asked.partition();
+        listener.fetched(exchange);
+        if (open == exchange && isIdleAt(asked.fetchOffset()) && exchange.hasNothingFor(name)) {
+            account(leader, nanos, 0);
+            return;
+        }
         Optional<FetchApi.Result> result = exchange.result(name);
         boolean failed = exchange.error(name).isPresent();
         long diverging = result.map(FetchApi.Result::divergingEndOffset).orElse(-1L);
@@ -103,7 +125,6 @@ final class FollowedReplica {
         long end = result.filter(found -> delivered && !found.batches().isEmpty())
                 .map(found -> found.batches().getLast().lastOffset() + 1)
                 .orElse(-1L);
-        listener.fetched(exchange);
         if (open == exchange) {
             if (!failed && diverging >= 0) {
                 lag.limit(diverging, diverging);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class FollowerFetches {
     private record FetcherId(String from, String to, String clientId) {}
 
-    private record Member(FollowedPartition partition, FollowedReplica replica, Position position) {}
+    private record Member(FollowedPartition partition, FollowedReplica replica, Position position) {
+        boolean isIdle(int leader) {
+            return partition.isLedBy(leader) && replica.isIdleAt(position.fetchOffset());
+        }
+    }
 
     /** One thread of a follower. It has one request at a time, so the next one ends the last exchange. */
     private static final class Fetcher {
@@ -46,33 +51,48 @@ final class FollowerFetches {
         Fetcher fetcher = fetchers.computeIfAbsent(
                 new FetcherId(request.from(), request.to(), request.clientId()), _ -> new Fetcher());
         end(fetcher, request.timeNanos());
-        for (Member member : fetcher.members) {
-            if (!body.concerns(member.position.partition())) {
-                member.replica.leftOut();
+        FetchExchange exchange = new FetchExchange(request);
+        List<Member> members = new ArrayList<>(fetcher.members.size());
+        int kept = 0;
+        for (Position position : body.partitions()) {
+            // A fetch session repeats its positions in the same order, and nothing has happened to most of them.
+            Member last = kept < fetcher.members.size() ? fetcher.members.get(kept) : null;
+            boolean same = last != null && last.position.partition().equals(position.partition());
+            kept += same ? 1 : 0;
+            if (last != null && same && last.position.equals(position) && last.isIdle(request.toNode())) {
+                last.replica.repeated(exchange, position);
+                members.add(last);
+            } else {
+                requested(exchange, position).ifPresent(members::add);
             }
         }
-        int follower = request.fromNode();
-        int leader = request.toNode();
-        FetchExchange exchange = new FetchExchange(request);
-        List<Member> members = new ArrayList<>();
-        for (Position position : body.partitions()) {
-            FollowedPartition partition = partitions.apply(position.partition());
-            if (partition != null) {
-                if (position.currentLeaderEpoch() >= 0) {
-                    partition.elect(leader, position.currentLeaderEpoch(), request.timeNanos());
-                }
-                FollowedReplica replica = partition.replica(follower);
-                members.add(new Member(partition, replica, position));
-                if (partition.isLedBy(leader)) {
-                    replica.requested(exchange, position, partition.firstEpoch());
-                    partition.running(follower, request.timeNanos(), request.timeNanos());
-                }
-                any = true;
+        for (Member member : fetcher.members.subList(kept, fetcher.members.size())) {
+            if (!body.concerns(member.position.partition())) {
+                member.replica.leftOut();
             }
         }
         fetcher.members = members;
         fetcher.open = exchange;
         await(fetcher, request);
+    }
+
+    private Optional<Member> requested(FetchExchange exchange, Position position) {
+        FollowedPartition partition = partitions.apply(position.partition());
+        if (partition == null) {
+            return Optional.empty();
+        }
+        TraceMessage request = exchange.request();
+        long nanos = request.timeNanos();
+        if (position.currentLeaderEpoch() >= 0) {
+            partition.elect(request.toNode(), position.currentLeaderEpoch(), nanos);
+        }
+        FollowedReplica replica = partition.replica(request.fromNode());
+        if (partition.isLedBy(request.toNode())) {
+            replica.requested(exchange, position, partition.firstEpoch());
+            partition.running(replica.broker, nanos, nanos);
+        }
+        any = true;
+        return Optional.of(new Member(partition, replica, position));
     }
 
     private void await(Fetcher fetcher, TraceMessage message) {
@@ -102,7 +122,8 @@ final class FollowerFetches {
             }
         }
         for (Member member : fetcher.members) {
-            if (member.partition.isLedBy(response.fromNode())
+            if (member.partition.log.mayLoseStart()
+                    && member.partition.isLedBy(response.fromNode())
                     && body.error().equals(MessageBody.NO_ERROR)
                     && exchange.result(member.position.partition()).isEmpty()) {
                 member.partition.served(-1, response.timeNanos());

@@ -45,6 +45,10 @@ final class LeaderLog {
         return count == 0 ? 0 : reached.getLong(count - 1);
     }
 
+    boolean mayLoseStart() {
+        return mayLoseStart;
+    }
+
     long startOffset() {
         return startOffset;
     }
