@@ -119,6 +119,11 @@ final class FollowerFetches {
                 }
                 partition.log.had(end, response.timeNanos());
                 partition.served(result.logStartOffset(), response.timeNanos());
+            } else if (partition != null && !result.batches().isEmpty()) {
+                // A deposed leader goes on until it knows, and its records may reach the next one.
+                ReplicaLag deposed = partition.replica(response.fromNode()).lag;
+                deposed.mayHave(
+                        Math.max(deposed.mayHave(), result.batches().getLast().lastOffset() + 1));
             }
         }
         for (Member member : fetcher.members) {
