@@ -186,7 +186,8 @@ public final class FollowerText {
             clauses.add("was behind in " + result.partition()
                     + result.bottlenecks().stream()
                             .map(FollowerText::describe)
-                            .collect(Collectors.joining("; then ", " ", "")));
+                            .collect(Collectors.joining("; then ", " ", ""))
+                    + (result.lag().atMostMs().isEmpty() ? "; it was still behind at the end" : ""));
         }
         String others = group.size() == 1
                 ? ""
@@ -223,8 +224,8 @@ public final class FollowerText {
                         ? "it stopped fetching the partition after " + error
                         : "its fetches failed with " + error;
             case THROTTLE -> "a replication throttle held it to " + bytes(limit.copiedBytesPerSecond()) + "/s";
-            case FETCH_SIZE -> "the fetch size limited it to " + size + " in each round trip of " + time;
-            case LINK -> "the link to " + leader + " limited it to " + size + " in each round trip of " + time;
+            case FETCH_SIZE -> "the fetch size let through " + size + " of it in each round trip of " + time;
+            case LINK -> "the link to " + leader + " let through " + size + " of it in each round trip of " + time;
             case LEADER -> leader + " took " + time + " to answer a fetch";
         };
         String gap = switch (limit.trend()) {
@@ -245,8 +246,8 @@ public final class FollowerText {
                 all.entrySet(),
                 Comparator.comparingLong(entry -> entry.getValue().atLeastMs()));
         return Optional.of(longest.getKey() + " was below its minimum ISR for "
-                + longest.getValue().describe()
-                + (all.size() == 1 ? "" : ", and " + counted(all.size() - 1L, "other partition") + " for no longer"));
+                + longest.getValue().describe() + " in total"
+                + (all.size() == 1 ? "" : ", the longest of " + counted(all.size(), "partition")));
     }
 
     /** Returns a text such as {@code 860 kB} or {@code 4.1 MB}. */
