@@ -149,6 +149,20 @@ class EarlierReleasesTest {
         assertThat(folder.resolve("sunder-folder.txt")).content().contains("assess");
     }
 
+    @Test
+    void theRunOfAnAssessmentKeepsItsVerdictAndItsFolderIsUsedAgain() throws IOException {
+        copy(SECOND);
+        Path folder = directory.resolve("assessment-with-run");
+        Path stored = folder.resolve("runs/leader-crash/20270109T161252.421Z");
+
+        SavedRun run = SavedRun.open(stored.toString(), directory);
+        Ownership.claim(folder, FolderKind.ASSESSMENT, List.of());
+
+        assertThat(run.outcome()).isEqualTo(Outcome.VALID);
+        assertThat(run.exactScenario().orElseThrow().faults()).hasSize(1);
+        assertThat(folder.resolve("sunder-folder.txt")).content().contains("assess");
+    }
+
     @ParameterizedTest
     @CsvSource({FIRST + ", 1", SECOND + ", 2"})
     void aHuntIsMerged(String release, int episodes) throws IOException {
