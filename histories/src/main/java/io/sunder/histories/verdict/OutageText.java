@@ -121,8 +121,8 @@ public final class OutageText {
             case OutageCause.WrongLeader(int asked, int leader) ->
                 "broker " + leader + " leads, but the client last asked broker " + asked;
             case OutageCause.ErrorResponse(int broker, String error, boolean injected) ->
-                (injected ? "a fault answers for broker " + broker : "the leader, broker " + broker + ", answers")
-                        + " with " + error;
+                (injected ? "a fault answers for broker " + broker : "broker " + broker + " answers") + " with "
+                        + error;
             case OutageCause.NoAnswer(int broker) -> "the leader, broker " + broker + ", does not answer";
             case OutageCause.OtherPartition(String partition, OutageCause other) ->
                 "the requests queue behind one for " + partition + ", where " + describe(other);

@@ -112,9 +112,11 @@ final class ClientObstacles {
                 .or(() -> (contract.isolation() == Contract.Isolation.READ_COMMITTED && replication.isUnstable(offset))
                         ? Optional.of(new OutageCause.OpenTransaction())
                         : Optional.empty())
+                .or(() -> last.flatMap(read -> error(read, partition, source, moment)))
                 .or(() -> last.filter(_ -> source == leader)
-                        .flatMap(read -> error(read, partition, leader, moment)
-                                .or(() -> read.request.toNode() == leader ? unanswered(read, moment) : Optional.empty())
+                        .flatMap(read -> Optional.of(read)
+                                .filter(_ -> read.request.toNode() == leader)
+                                .flatMap(_ -> unanswered(read, moment))
                                 .or(() -> coordinator(read, moment))
                                 .or(() -> wrongLeader(read, leader))));
     }
@@ -125,10 +127,10 @@ final class ClientObstacles {
                 : Optional.empty();
     }
 
-    private static Optional<OutageCause> error(Exchange last, String partition, int leader, Moment moment) {
+    private static Optional<OutageCause> error(Exchange last, String partition, int broker, Moment moment) {
         return last.error(partition, moment.sinceNanos())
-                .filter(_ -> last.request.toNode() == leader)
-                .map(error -> new OutageCause.ErrorResponse(leader, error, last.isInjected(partition)));
+                .filter(_ -> last.request.toNode() == broker)
+                .map(error -> new OutageCause.ErrorResponse(broker, error, last.isInjected(partition)));
     }
 
     private static Optional<OutageCause> unanswered(Exchange exchange, Moment moment) {
