@@ -225,7 +225,10 @@ public final class FollowerText {
                         : "its fetches failed with " + error;
             case THROTTLE -> "a replication throttle held it to " + bytes(limit.copiedBytesPerSecond()) + "/s";
             case FETCH_SIZE -> "the fetch size let through " + size + " of it in each round trip of " + time;
-            case LINK -> "the link to " + leader + " let through " + size + " of it in each round trip of " + time;
+            case LINK ->
+                limit.bytesPerFetch() == 0
+                        ? "no records came through the link from " + leader
+                        : "the link to " + leader + " let through " + size + " of it in each round trip of " + time;
             case LEADER -> leader + " took " + time + " to answer a fetch";
         };
         String gap = switch (limit.trend()) {
