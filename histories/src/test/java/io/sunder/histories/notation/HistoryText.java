@@ -66,6 +66,7 @@ import java.util.stream.Collectors;
  * contract: a flush-messages=1             the contract of a topic changes; also with not-before=N, or to initial
  * contract: a applied 1 2                  these brokers have applied the last change
  * node: 2 started | node: 2 exited self    the start of a node with an optional incarnation, or its exit with the cause
+ * node: 101 started 1 controller           the start of a controller
  * node: 2 exited harness 1 143 starting    the same with the incarnation and the status, optionally during start-up
  * recovery: {"limit-ms":60000,...}         the state of the cluster after the wait for recovery, as JSON
  * header app.reads=a app.order=per-key     the header field of an application
@@ -188,6 +189,7 @@ public final class HistoryText {
             String logDir = parts[0].equals("log-dir-offline") ? ",\"log-dir\":\"disk-a\"" : "";
             String detail = parts[0].equals("started") ? ",\"incarnation\":%s" : ",\"cause\":\"%s\"";
             String cause = parts.length > 1 ? detail.formatted(parts[1]) : "";
+            cause += rest.endsWith(" controller") ? ",\"role\":\"controller\"" : "";
             if (parts.length > 3) {
                 cause += ",\"incarnation\":%s,\"status\":%s,\"starting\":%b"
                         .formatted(parts[2], parts[3], parts.length > 4);

@@ -219,9 +219,10 @@ final class FollowedPartition {
     /**
      * Notes a state that the observer has reported.
      *
+     * @param earliestNanos before {@code nanos} if the observer could not read the metadata log for some time
      * @param mayBeRemoved whether a replica that has left the ISR for good may have been removed by a reassignment
      */
-    void observed(Phase phase, int minIsr, Set<Integer> mayBeRemoved, long nanos) {
+    void observed(Phase phase, int minIsr, Set<Integer> mayBeRemoved, long earliestNanos, long nanos) {
         ObservedState state = phase.state();
         elect(state.leader(), state.epoch(), nanos);
         boolean complete = phase.isCurrent() && !phase.afterMissedEpochs();
@@ -247,13 +248,13 @@ final class FollowedPartition {
                 replica.absences.countExit(state.leader());
             }
             if (absent || replica.absences.isAbsent()) {
-                replica.catchUp.lacked(-1, nanos);
+                replica.catchUp.lacked(-1, absent ? nanos : earliestNanos);
                 replica.wasFollower = true;
             }
-            replica.absences.set(absent, nanos);
+            replica.absences.set(absent, earliestNanos, nanos);
             replica.ran(replica.activeNanos, nanos);
         }
-        belowMinimum.set(state.isr().size() < minIsr, nanos);
+        belowMinimum.set(state.isr().size() < minIsr, earliestNanos, nanos);
         isr = state.isr();
         hasState = true;
     }

@@ -58,6 +58,7 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
     private final FollowerFetches fetches = new FollowerFetches(current::get);
     private final ProducedRecords produced = new ProducedRecords(current::get);
     private final List<Step> steps = new ArrayList<>();
+    private final List<RecordedFault> controllerStops;
     private int nextStep;
     private long nowNanos;
     private Optional<String> traceEnd = Optional.empty();
@@ -75,9 +76,14 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
             BiFunction<String, Integer, ReplicaListener> listeners,
             List<Long> sampleNanos) {
         this.history = history;
+        NodeIncarnations nodes = history.cluster().incarnations();
+        controllerStops = history.cluster().nodes().faults().stream()
+                .filter(fault -> nodes.controllers().stream()
+                        .anyMatch(
+                                id -> fault.effects().on(id, Effect.CRASH, Effect.SHUTDOWN, Effect.EXIT, Effect.PAUSE)))
+                .toList();
         names.stream().filter(history.cluster().partitions()::contains).forEach(name -> add(name, listeners));
         current.putAll(partitions);
-        NodeIncarnations nodes = history.cluster().incarnations();
         brokers.forEach(broker -> addExits(nodes.of(broker)));
         List<RecordedFault> active = new ArrayList<>();
         for (RecordedFault fault : history.cluster().nodes().faults()) {
@@ -129,11 +135,14 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
                     id -> phases.getFirst().hasInIsr(id) && phases.getLast().hasInIsr(id));
         }
         long began = 0;
+        long confirmed = 0;
         for (Phase phase : phases) {
             began = Math.max(began, phase.beganNanos());
             long event = phase.observedEvent();
             int minIsr = history.contracts(name).weakestBetween(event, event).effectiveMinIsr();
-            at(began, nanos -> partition.observed(phase, minIsr, reassigned, nanos));
+            long earliest = earliestNanos(confirmed, began);
+            at(began, nanos -> partition.observed(phase, minIsr, reassigned, earliest, nanos));
+            confirmed = Math.max(confirmed, history.times().earliestNanos(phase.confirmedEvent()));
             hasController &= phase.isCurrent();
         }
         for (ReplicaReport report : timeline.replicaReports()) {
@@ -145,6 +154,14 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
         history.faults()
                 .topicDeletion(name)
                 .ifPresent(fault -> at(fault.beginTime(), nanos -> partition.end(nanos, true)));
+    }
+
+    /** A change that a controller has committed just before it stopped is seen only when the quorum is back. */
+    private long earliestNanos(long confirmedNanos, long seenNanos) {
+        return controllerStops.stream()
+                .filter(fault -> fault.activeBetween(confirmedNanos, seenNanos))
+                .mapToLong(fault -> Math.max(confirmedNanos, fault.beginTime()))
+                .reduce(seenNanos, Math::min);
     }
 
     private void addExits(List<Incarnation> processes) {

@@ -11,6 +11,7 @@ final class IsrAbsences {
     private final Map<Integer, Integer> byLeader = new TreeMap<>();
     private long sinceNanos = PRESENT;
     private long totalNanos;
+    private long uncertainNanos;
     private boolean complete = true;
 
     boolean isAbsent() {
@@ -18,8 +19,20 @@ final class IsrAbsences {
     }
 
     void set(boolean absent, long nanos) {
-        totalNanos += isAbsent() ? nanos - sinceNanos : 0;
-        sinceNanos = absent ? nanos : PRESENT;
+        set(absent, nanos, nanos);
+    }
+
+    /** Notes a state that began at some time from {@code earliestNanos} until {@code nanos}. */
+    void set(boolean absent, long earliestNanos, long nanos) {
+        if (absent && !isAbsent()) {
+            sinceNanos = nanos;
+            uncertainNanos += nanos - earliestNanos;
+        } else if (!absent && isAbsent()) {
+            long certain = Math.max(0, earliestNanos - sinceNanos);
+            totalNanos += certain;
+            uncertainNanos += nanos - sinceNanos - certain;
+            sinceNanos = PRESENT;
+        }
     }
 
     void countExit(int leader) {
@@ -38,6 +51,6 @@ final class IsrAbsences {
     /** Returns the total until a time. An absence that has not ended by then leaves it without an upper bound. */
     TimeBounds total(long nanos) {
         long all = totalNanos + (isAbsent() ? nanos - sinceNanos : 0);
-        return TimeBounds.ofNanos(all, all, complete && !isAbsent());
+        return TimeBounds.ofNanos(all, all + uncertainNanos, complete && !isAbsent());
     }
 }

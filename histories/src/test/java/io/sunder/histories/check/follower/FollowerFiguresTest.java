@@ -220,6 +220,24 @@ class FollowerFiguresTest {
     }
 
     @Test
+    void anExitThatIsSeenWhenThePausedControllerResumesMayHavePrecededThePause() {
+        run.events = """
+                node: 101 started 1 controller
+                @1s
+                nemesis: pause f1 begin 101
+                @4s
+                nemesis: pause f1 end 101
+                controller: orders-0 1 epoch=0 isr=1,2
+                @5s
+                controller: orders-0 1 epoch=0 isr=1,2
+                @6s
+                controller: orders-0 1 epoch=0 isr=1,2,3
+                """;
+        assertThat(run.follower(3).outOfIsr().atLeastMs()).isBetween(1990L, 2000L);
+        assertThat(run.follower(3).outOfIsr().atMostMs().orElseThrow()).isBetween(4990L, 5010L);
+    }
+
+    @Test
     void aReplicaThatAReassignmentRemovesHasNotLeftTheIsr() {
         trace.at(1000, 0).state(List.of(1, 2), Optional.of(MetadataChange.Reassignment.NONE), 1, 0, 1, 2);
         run.events = "@1.1s\ncontroller: orders-0 1 epoch=0 isr=1,2\n";
