@@ -1,6 +1,7 @@
 package io.sunder.harness.link;
 
 import eu.rekawek.toxiproxy.ToxiproxyClient;
+import io.sunder.harness.link.ApiClient.ApiResponse;
 import io.sunder.harness.proxy.EngineAddress;
 import io.sunder.harness.proxy.ToxiproxyServer;
 import io.sunder.harness.proxy.flow.EngineMetrics;
@@ -8,12 +9,7 @@ import io.sunder.harness.proxy.frame.CaptureBatch;
 import io.sunder.harness.proxy.frame.CaptureSource;
 import io.sunder.harness.proxy.frame.FrameCapture;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -22,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
  * toxics.
  */
 final class EngineApi {
-    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
@@ -31,6 +27,7 @@ final class EngineApi {
 
     private final Optional<ToxiproxyServer> inProcess;
     private final ToxiproxyClient client;
+    private final ApiClient http;
 
     /** Creates a client of an engine in another process. */
     EngineApi(EngineAddress address) {
@@ -47,6 +44,7 @@ final class EngineApi {
 
         this.inProcess = inProcess;
         this.client = address.client();
+        this.http = new ApiClient(address.root(), "", TIMEOUT);
     }
 
     EngineAddress address() {
@@ -58,7 +56,7 @@ final class EngineApi {
     }
 
     void requireResponse() throws IOException {
-        require(send("GET", "version", ""));
+        http.require("GET", "version", "");
     }
 
     boolean isInProcess() {
@@ -70,7 +68,7 @@ final class EngineApi {
      * to.
      */
     String takeDetour(String proxy, String via) throws IOException {
-        return JSON.readTree(require(send("POST", "proxies/" + proxy + "/detour", JSON.writeValueAsString(via))))
+        return JSON.readTree(http.require("POST", "proxies/" + proxy + "/detour", JSON.writeValueAsString(via)))
                 .asString();
     }
 
@@ -78,7 +76,7 @@ final class EngineApi {
         if (inProcess.isPresent()) {
             return inProcess.get().metrics();
         }
-        return EngineMetrics.parse(require(send("GET", "metrics", "")));
+        return EngineMetrics.parse(http.require("GET", "metrics", ""));
     }
 
     /** Starts capturing frames. Only an engine in this process uses the context. */
@@ -88,26 +86,17 @@ final class EngineApi {
             capture.start(selection, context);
             return capture;
         }
-        require(send("POST", "capture", JSON.writeValueAsString(selection)));
-        return () -> CaptureBatch.parse(require(send("GET", "capture", "")));
-    }
-
-    private static String require(ApiResponse response) throws IOException {
-        if (response.statusCode() / 100 != 2) {
-            throw new IOException(
-                    "a link engine rejected a request:  " + response.body().strip());
-        }
-        return response.body();
+        http.require("POST", "capture", JSON.writeValueAsString(selection));
+        return () -> CaptureBatch.parse(http.require("GET", "capture", ""));
     }
 
     boolean hasToxic(String proxy, String name) throws IOException {
-        return send("GET", "proxies/" + proxy + "/toxics/" + name, "").statusCode() == OK;
+        return http.send("GET", "proxies/" + proxy + "/toxics/" + name, "").statusCode() == OK;
     }
 
     void addToxic(String proxy, String name, String stream, LinkEffect.LinkToxic toxic) throws IOException {
-        String body = JSON.writeValueAsString(
-                Map.of("name", name, "type", toxic.type(), "stream", stream, "attributes", toxic.attributes()));
-        ApiResponse response = send("POST", "proxies/" + proxy + "/toxics", body);
+        String body = JSON.writeValueAsString(toxic.json(name, stream));
+        ApiResponse response = http.send("POST", "proxies/" + proxy + "/toxics", body);
         if (response.statusCode() != OK) {
             throw new IOException("the engine rejected the toxic " + toxic.type()
                     + ": "
@@ -117,36 +106,10 @@ final class EngineApi {
 
     /** Removes a toxic if it exists. */
     void removeToxic(String proxy, String name) throws IOException {
-        ApiResponse response = send("DELETE", "proxies/" + proxy + "/toxics/" + name, "");
-        if (response.statusCode() / 100 != 2 && response.statusCode() != NOT_FOUND) {
+        ApiResponse response = http.send("DELETE", "proxies/" + proxy + "/toxics/" + name, "");
+        if (!response.isSuccess() && response.statusCode() != NOT_FOUND) {
             throw new IOException("the engine failed to remove the toxic " + name + ": "
                     + response.body().strip());
-        }
-    }
-
-    private record ApiResponse(int statusCode, String body) {}
-
-    /**
-     * Uses the same HTTP client as the Toxiproxy client. It has no threads of its own, so it also runs in a simulation.
-     */
-    private ApiResponse send(String method, String path, String body) throws IOException {
-        HttpURLConnection http =
-                (HttpURLConnection) address.root().resolve(path).toURL().openConnection(Proxy.NO_PROXY);
-        http.setConnectTimeout(TIMEOUT_MILLIS);
-        http.setReadTimeout(TIMEOUT_MILLIS);
-        http.setRequestMethod(method);
-        if (!body.isEmpty()) {
-            byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-            http.setDoOutput(true);
-            http.setRequestProperty("Content-Type", "application/json");
-            try (OutputStream out = http.getOutputStream()) {
-                out.write(bytes);
-            }
-        }
-        int status = http.getResponseCode();
-        try (InputStream in =
-                status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
-            return new ApiResponse(status, in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 }

@@ -66,5 +66,10 @@ public sealed interface LinkEffect
         static Optional<LinkToxic> observer(Map<String, ?> attributes) {
             return Optional.of(new LinkToxic("observer", attributes));
         }
+
+        /** Returns the body of the request that creates this toxic. */
+        Map<String, ?> json(String name, String stream) {
+            return Map.of("name", name, "type", type, "stream", stream, "attributes", attributes);
+        }
     }
 }

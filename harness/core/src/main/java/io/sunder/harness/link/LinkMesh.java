@@ -51,10 +51,15 @@ public final class LinkMesh implements AutoCloseable {
         return new LinkMesh(Engines.embedded(seed));
     }
 
-    /** Like {@link #embedded(long)}, with an existing Toxiproxy on this machine for the effects on bytes. */
+    /**
+     * Like {@link #embedded(long)}, with an existing Toxiproxy on this machine for the effects on bytes. Its token is
+     * read from the variable that Toxiproxy's own programs use.
+     */
     public static LinkMesh throughToxiproxy(InetSocketAddress api, long seed) {
         RealToxiproxy server = RealToxiproxy.local(
-                api, "sunder-" + UUID.randomUUID().toString().substring(0, 8) + "-");
+                api,
+                System.getenv().getOrDefault(RealToxiproxy.TOKEN_VARIABLE, ""),
+                "sunder-" + UUID.randomUUID().toString().substring(0, 8) + "-");
         server.requireResponse();
         return new LinkMesh(Engines.embedded(seed).through(server, () -> {}));
     }
@@ -63,8 +68,7 @@ public final class LinkMesh implements AutoCloseable {
     public static LinkMesh throughToxiproxy(Path program, long seed) {
         try {
             ToxiproxyProcess process = ToxiproxyProcess.start(program);
-            return new LinkMesh(Engines.embedded(seed)
-                    .through(RealToxiproxy.local(process.api().socket(), ""), process));
+            return new LinkMesh(Engines.embedded(seed).through(process.server(), process));
         } catch (IOException e) {
             throw new LinkException("cannot start " + program + " as a toxiproxy-server", e);
         }
@@ -174,8 +178,7 @@ public final class LinkMesh implements AutoCloseable {
                         engines.all().stream()
                                 .map(engine -> engine.address().root())
                                 .sorted(),
-                        engines.toxiproxy().stream()
-                                .map(server -> server.address().root()))
+                        engines.toxiproxy().stream().map(RealToxiproxy::url))
                 .toList();
     }
 

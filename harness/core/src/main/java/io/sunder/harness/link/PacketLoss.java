@@ -25,7 +25,7 @@ public record PacketLoss(int percent) implements LinkEffect {
         return new LinkToxic("retransmission", Map.of("percent", percent));
     }
 
-    /** Toxiproxy has no such toxic, so Sunder's engine injects it. */
+    /** Sunder's engine injects it. Toxiproxy's {@code packet_loss} leaves gaps in the stream, which TCP never does. */
     @Override
     public Optional<LinkToxic> observer(Direction direction) {
         return Optional.empty();

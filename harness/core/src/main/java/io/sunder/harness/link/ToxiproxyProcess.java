@@ -1,6 +1,5 @@
 package io.sunder.harness.link;
 
-import eu.rekawek.toxiproxy.ToxiproxyClient;
 import io.sunder.harness.proxy.EngineAddress;
 import java.io.Closeable;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A {@code toxiproxy-server} process that the harness runs on a free loopback port. */
@@ -28,11 +28,11 @@ public final class ToxiproxyProcess implements Closeable {
     private static final int EXIT_TIMEOUT_SECONDS = 5;
 
     private final Process process;
-    private final EngineAddress api;
+    private final RealToxiproxy server;
 
-    private ToxiproxyProcess(Process process, EngineAddress api) {
+    private ToxiproxyProcess(Process process, RealToxiproxy server) {
         this.process = process;
-        this.api = api;
+        this.server = server;
     }
 
     /** Starts the program and waits for its API. Throws if it exits or does not respond within 10 seconds. */
@@ -48,9 +48,13 @@ public final class ToxiproxyProcess implements Closeable {
 
     private static ToxiproxyProcess start(Path program, int port) throws IOException {
         InetAddress host = InetAddress.getLoopbackAddress();
-        Process process = startGuarded(program, List.of("-host", host.getHostAddress(), "-port", "" + port));
+        String token = EngineAddress.newToken();
+        Process process = startGuarded(
+                program,
+                List.of("-host", host.getHostAddress(), "-port", "" + port),
+                Map.of(RealToxiproxy.TOKEN_VARIABLE, token));
         ToxiproxyProcess started =
-                new ToxiproxyProcess(process, EngineAddress.withoutToken(new InetSocketAddress(host, port)));
+                new ToxiproxyProcess(process, RealToxiproxy.local(new InetSocketAddress(host, port), token, ""));
         try {
             started.awaitReady(program);
         } catch (IOException e) {
@@ -61,20 +65,19 @@ public final class ToxiproxyProcess implements Closeable {
     }
 
     private void awaitReady(Path program) throws IOException {
-        ToxiproxyClient client = api.client();
-        IOException last = null;
+        LinkException last = null;
         for (int i = 0; i < ATTEMPTS; i++) {
             if (exitsWithin(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
                 throw new IOException(program + " exited immediately with code " + process.exitValue());
             }
             try {
-                client.version();
+                server.requireResponse();
                 return;
-            } catch (IOException notYet) {
+            } catch (LinkException notYet) {
                 last = notYet;
             }
         }
-        throw new IOException(program + " does not respond at " + api + ": " + last, last);
+        throw new IOException(program + " does not respond: " + last, last);
     }
 
     private boolean exitsWithin(int time, TimeUnit unit) throws IOException {
@@ -86,8 +89,8 @@ public final class ToxiproxyProcess implements Closeable {
         }
     }
 
-    public EngineAddress api() {
-        return api;
+    RealToxiproxy server() {
+        return server;
     }
 
     @Override
@@ -106,12 +109,14 @@ public final class ToxiproxyProcess implements Closeable {
      * @return the process of the program itself, not of a wrapping shell
      * @throws IOException if no process can be created. A program that cannot be executed exits with code 126 or 127
      */
-    static Process startGuarded(Path program, List<String> arguments) throws IOException {
+    static Process startGuarded(Path program, List<String> arguments, Map<String, String> environment)
+            throws IOException {
         List<String> command =
                 new ArrayList<>(List.of("/bin/sh", "-c", GUARD_SCRIPT, "sunder-engine", program.toString()));
         command.addAll(arguments);
-        Process process = new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(environment);
+        Process process = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         // Stop the watcher when the program exits.

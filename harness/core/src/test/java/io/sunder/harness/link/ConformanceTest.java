@@ -43,7 +43,7 @@ class ConformanceTest {
             // A Toxiproxy built without its release script reports the version "git".
             assertTrue(
                     version.matches("200 \\{\"version\": ?\"("
-                            + (kind == Kind.EMBEDDED ? "2\\.12\\.0\\+sunder" : "2\\.12\\.0|git") + ")\"}"),
+                            + (kind == Kind.EMBEDDED ? "2\\.13\\.0\\+sunder" : "2\\.1[23]\\.0|git") + ")\"}"),
                     version);
             assertEquals("200 {}", engine.call("GET", "/proxies", ""));
             String create = "{\"name\":\"a\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"u:1\"}";
@@ -86,13 +86,15 @@ class ConformanceTest {
                 {"slow_close", "\"delay\":0"},
                 {"timeout", "\"timeout\":0"},
                 {"reset_peer", "\"timeout\":0"},
-                {"slicer", "\"average_size\":0,\"size_variation\":0,\"delay\":0"},
+                {"slicer", "\"average_size\":1,\"size_variation\":0,\"delay\":0"},
                 {"limit_data", "\"bytes\":0"}
             }) {
                 String name = toxic[0] + "_downstream";
                 String shown = "{\"attributes\":{" + toxic[1] + "},\"name\":\"" + name + "\",\"type\":\"" + toxic[0]
                         + "\",\"stream\":\"downstream\",\"toxicity\":1}";
-                String create = "{\"type\":\"" + toxic[0] + "\"}";
+                // Toxiproxy rejects a slicer without a size.
+                String size = toxic[0].equals("slicer") ? ",\"attributes\":{\"average_size\":1}" : "";
+                String create = "{\"type\":\"" + toxic[0] + "\"" + size + "}";
                 assertEquals("200 " + shown, engine.call("POST", "/proxies/a/toxics", create));
                 assertEquals(error(409, "toxic already exists"), engine.call("POST", "/proxies/a/toxics", create));
                 assertEquals(

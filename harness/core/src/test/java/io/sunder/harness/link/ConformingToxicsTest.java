@@ -190,7 +190,7 @@ class ConformingToxicsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             latency    | "latency":100000000
-            bandwidth  | "rate":0
+            bandwidth  | "rate":1
             slow_close | "delay":100000000
             timeout    | "timeout":0
             reset_peer | "timeout":0

@@ -1,6 +1,5 @@
 package io.sunder.harness.link;
 
-import io.sunder.harness.proxy.EngineAddress;
 import io.sunder.harness.proxy.ToxiproxyServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,7 +27,9 @@ final class EngineUnderTest implements AutoCloseable {
 
     final ServerSocket upstream = new ServerSocket(0, 1024, InetAddress.getByName("127.0.0.1"));
     private final HttpClient http = HttpClient.newHttpClient();
-    private final EngineAddress api;
+    /** The URL of the API. Its user, if any, is a bearer token. */
+    private final URI api;
+
     private final AutoCloseable server;
 
     EngineUnderTest(Kind kind) throws IOException {
@@ -36,11 +37,11 @@ final class EngineUnderTest implements AutoCloseable {
             ToxiproxyServer embedded =
                     ToxiproxyServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
             server = embedded;
-            api = embedded.address();
+            api = embedded.address().root();
         } else {
             ToxiproxyProcess process = ToxiproxyProcess.start(program());
             server = process;
-            api = process.api();
+            api = process.server().url();
         }
     }
 
@@ -59,9 +60,12 @@ final class EngineUnderTest implements AutoCloseable {
 
     /** Sends a request and returns the status and body. */
     String call(String method, String path, String body) throws IOException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(api.root() + path.substring(1)))
-                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                .build();
+        HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(api + path.substring(1)))
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
+        if (api.getUserInfo() != null) {
+            builder.header("Authorization", "Bearer " + api.getUserInfo());
+        }
+        HttpRequest request = builder.build();
         try {
             HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
             return (response.statusCode() + " " + response.body()).strip();

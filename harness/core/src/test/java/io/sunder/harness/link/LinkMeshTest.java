@@ -251,7 +251,7 @@ class LinkMeshTest {
     void connectingToNothingIsAHarnessError() {
         assertThrows(
                 LinkException.class,
-                () -> connect(EngineAddress.withoutToken(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1))));
+                () -> connect(new EngineAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), "token")));
     }
 
     private static LinkMesh connect(EngineAddress engine) {

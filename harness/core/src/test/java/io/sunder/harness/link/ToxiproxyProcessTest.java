@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -52,14 +53,14 @@ class ToxiproxyProcessTest {
 
     @Test
     void theProcessIsTheProgramItself() throws Exception {
-        process = ToxiproxyProcess.startGuarded(SLEEP, List.of("300"));
+        process = ToxiproxyProcess.startGuarded(SLEEP, List.of("300"), Map.of());
         await().atMost(SOON).until(() -> command().endsWith("sleep"));
         assertTrue(process.isAlive());
     }
 
     @Test
     void theProgramIsKilledWhenThePipeCloses() throws Exception {
-        process = ToxiproxyProcess.startGuarded(SLEEP, List.of("300"));
+        process = ToxiproxyProcess.startGuarded(SLEEP, List.of("300"), Map.of());
         await().atMost(SOON).until(() -> command().endsWith("sleep"));
         process.getOutputStream().close();
         assertTrue(process.waitFor(SOON.toSeconds(), TimeUnit.SECONDS));
@@ -67,7 +68,7 @@ class ToxiproxyProcessTest {
 
     @Test
     void theWatcherExitsWithTheProgram() throws Exception {
-        process = ToxiproxyProcess.startGuarded(SLEEP, List.of("300"));
+        process = ToxiproxyProcess.startGuarded(SLEEP, List.of("300"), Map.of());
         await().atMost(SOON).until(() -> command().endsWith("sleep"));
         List<ProcessHandle> watching = process.descendants().toList();
         assertTrue(!watching.isEmpty());
@@ -78,7 +79,7 @@ class ToxiproxyProcessTest {
 
     @Test
     void aMissingProgramExitsWithTheCodeOfTheShell() throws Exception {
-        process = ToxiproxyProcess.startGuarded(Path.of("/nowhere/toxiproxy-server"), List.of());
+        process = ToxiproxyProcess.startGuarded(Path.of("/nowhere/toxiproxy-server"), List.of(), Map.of());
         assertTrue(process.waitFor(SOON.toSeconds(), TimeUnit.SECONDS));
         assertThat(process.exitValue()).isIn(126, 127); // 126 in bash 3.2, the /bin/sh of macOS
     }

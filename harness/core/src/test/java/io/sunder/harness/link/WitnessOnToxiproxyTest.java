@@ -2,19 +2,20 @@ package io.sunder.harness.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
-import eu.rekawek.toxiproxy.Proxy;
-import eu.rekawek.toxiproxy.ToxiproxyClient;
-import eu.rekawek.toxiproxy.model.toxic.Latency;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -25,11 +26,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** The engine sees both sides of the real Toxiproxy, which gives the witnesses. */
 @Tag("ci")
 class WitnessOnToxiproxyTest {
+    private static final String PROXY = "proxies/" + EchoLink.PROXY;
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration QUIET_PERIOD = Duration.ofMillis(700);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -69,21 +73,58 @@ class WitnessOnToxiproxyTest {
 
     @Test
     void toxiproxysOwnApiShowsTheToxicsWhileAnEffectIsActive() throws IOException {
-        URI api = link.mesh.engines().get(1);
-        ToxiproxyClient toxiproxy = new ToxiproxyClient(api.getHost(), api.getPort());
-        assertThat(toxiproxy.version()).doesNotContain("sunder");
+        assertThat(api("GET", "version").toString()).doesNotContain("sunder");
 
         AppliedEffect delay = link.apply(new Delay(Duration.ofMillis(50), Duration.ofMillis(7)), Direction.RESPONSE);
         AppliedEffect cut = link.apply(new Cut(), Direction.BOTH);
 
-        Proxy proxy = toxiproxy.getProxy(EchoLink.PROXY);
-        Latency latency = proxy.toxics().get("delay-0-downstream", Latency.class);
-        assertThat(List.of(latency.getLatency(), latency.getJitter())).containsExactly(50L, 7L);
-        assertThat(proxy.isEnabled()).isFalse();
+        assertThat(api("GET", PROXY + "/toxics/delay-0-downstream").path("attributes"))
+                .hasToString("{\"latency\":50,\"jitter\":7}");
+        assertThat(api("GET", PROXY).path("enabled").asBoolean()).isFalse();
         delay.heal();
         cut.heal();
-        assertThat(proxy.toxics().getAll()).isEmpty();
-        assertThat(toxiproxy.getProxy(EchoLink.PROXY).isEnabled()).isTrue();
+        assertThat(api("GET", PROXY + "/toxics")).isEmpty();
+        assertThat(api("GET", PROXY).path("enabled").asBoolean()).isTrue();
+    }
+
+    @Test
+    void theApiRejectsAnotherTokenFromRelease213On() {
+        assumeThat(EngineUnderTest.program().toString()).doesNotContain("2.12");
+
+        assertThatThrownBy(toxiproxy("another")::requireResponse).hasMessageContaining(RealToxiproxy.TOKEN_VARIABLE);
+    }
+
+    /** Toxiproxy waits five seconds for each chunk that it holds for a connection which is gone. */
+    @ParameterizedTest
+    @CsvSource({"stall, reset", "stall, request", "stall, both", "delay, reset"})
+    void aHealIsPromptAfterTheConnectionHasEnded(String kind, String end) throws IOException {
+        LinkEffect effect = kind.equals("stall") ? new Stall() : new Delay(Duration.ofMinutes(1));
+        Socket socket = link.establish();
+        AppliedEffect holding = link.apply(effect, Direction.RESPONSE);
+        socket.getOutputStream().write(new byte[400_000]);
+        await().atMost(TIMEOUT).until(() -> awaitWitness(holding).startsWith("400000 "));
+        if (!end.equals("reset")) {
+            link.apply(new Cut(), Direction.valueOf(end.toUpperCase(Locale.ROOT)));
+        }
+        if (end.equals("request")) {
+            EchoLink.send(socket, "x");
+        } else {
+            socket.setSoLinger(true, 0);
+            socket.close();
+        }
+        await().atMost(TIMEOUT).until(() -> link.metrics().connections(EchoLink.PROXY, "open") == 0);
+
+        assertTimeout(Duration.ofSeconds(4), holding::heal);
+        socket.close();
+    }
+
+    private JsonNode api(String method, String path) throws IOException {
+        return toxiproxy(link.mesh.engines().get(1).getUserInfo()).call(method, path, Map.of());
+    }
+
+    private RealToxiproxy toxiproxy(String token) {
+        URI url = link.mesh.engines().get(1);
+        return RealToxiproxy.local(new InetSocketAddress(url.getHost(), url.getPort()), token, "");
     }
 
     @Test
@@ -174,13 +215,11 @@ class WitnessOnToxiproxyTest {
     @Test
     void aToxiproxyThatHasLostItsProxiesIsNotAlive() throws IOException {
         link.mesh.requireAlive();
-        Proxy proxy = link.mesh.link(EchoLink.ID).toxiproxy().orElseThrow().proxy();
-        proxy.delete();
+        api("DELETE", PROXY);
 
         assertThatThrownBy(link.mesh::requireAlive).hasMessageContaining("lost its proxies");
-        URI api = link.mesh.engines().get(1);
-        new ToxiproxyClient(api.getHost(), api.getPort())
-                .createProxy(proxy.getName(), proxy.getListen(), proxy.getUpstream());
+        toxiproxy(link.mesh.engines().get(1).getUserInfo())
+                .call("POST", "proxies", Map.of("name", EchoLink.PROXY, "upstream", "127.0.0.1:1", "enabled", false));
     }
 
     @Test

@@ -9,15 +9,10 @@ import java.util.HexFormat;
 /**
  * The address and secret token of an engine's API. {@code toString} omits the token, to keep it out of logs.
  *
- * @param token the first segment of every path; empty for a {@code toxiproxy-server}, which has no authentication
+ * @param token the first segment of every path
  */
 public record EngineAddress(InetSocketAddress socket, String token) {
     private static final int TOKEN_BYTES = 16;
-
-    /** Returns the address of a {@code toxiproxy-server}. */
-    public static EngineAddress withoutToken(InetSocketAddress socket) {
-        return new EngineAddress(socket, "");
-    }
 
     /** Returns a secure random token that is independent of the run's seed. */
     public static String newToken() {
@@ -28,7 +23,7 @@ public record EngineAddress(InetSocketAddress socket, String token) {
 
     /** Returns the base URL of the API. It contains the token, and so grants control of the engine. */
     public URI root() {
-        return URI.create("http://" + hostAndPort(socket) + "/" + (token.isEmpty() ? "" : token + "/"));
+        return URI.create("http://" + hostAndPort(socket) + "/" + token + "/");
     }
 
     /**
@@ -37,8 +32,7 @@ public record EngineAddress(InetSocketAddress socket, String token) {
      * that port.
      */
     public ToxiproxyClient client() {
-        return new ToxiproxyClient(
-                token.isEmpty() ? socket.getHostString() : hostAndPort(socket) + "/" + token, socket.getPort());
+        return new ToxiproxyClient(hostAndPort(socket) + "/" + token, socket.getPort());
     }
 
     /** Formats an address as in a URL or Host header. */

@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 /** Implements Toxiproxy's HTTP API. Runs on the control thread. */
 final class ToxiproxyApi {
     /** The implemented Toxiproxy version, with a suffix that identifies this engine. */
-    private static final String VERSION = "2.12.0+sunder";
+    private static final String VERSION = "2.13.0+sunder";
 
     private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8; escaping=underscores";
 

@@ -1,5 +1,5 @@
 /**
- * The embedded engine: an in-process implementation of the HTTP API and the toxics of Toxiproxy 2.12.
+ * The embedded engine: an in-process implementation of the HTTP API and the toxics of Toxiproxy 2.13.
  *
  * <p>A {@link io.sunder.harness.proxy.Proxy} opens an upstream connection for each accepted one. A
  * {@link io.sunder.harness.proxy.flow.ProxiedConnection} has one {@link io.sunder.harness.proxy.flow.Flow} per

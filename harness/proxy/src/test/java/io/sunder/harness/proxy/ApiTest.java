@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the status codes and bodies of the raw HTTP API against those of Toxiproxy 2.12. */
+/** Tests the status codes and bodies of the raw HTTP API against those of Toxiproxy 2.13. */
 class ApiTest {
     private static final String A = "{\"name\":\"a\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"127.0.0.1:1\"}";
 
@@ -282,7 +282,7 @@ class ApiTest {
 
     @Test
     void versionAndMetricsAreServed() throws IOException {
-        assertResponse("GET", "/version", "", "200 {\"version\": \"2.12.0+sunder\"}");
+        assertResponse("GET", "/version", "", "200 {\"version\": \"2.13.0+sunder\"}");
         createA();
         assertTrue(fixture.call("GET", "/metrics", "")
                 .body()

@@ -2,6 +2,7 @@ package io.sunder.harness.runtime.container;
 
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.link.LinkException;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.link.RealToxiproxy;
 import io.sunder.harness.proxy.EngineAddress;
@@ -61,17 +62,20 @@ final class EngineContainer {
     RealToxiproxy startToxiproxy(RunNetwork network, String image, InetAddress address) {
         RunContainer proxy =
                 network.add(new RunContainer(network.daemon(), image, network.name() + "-toxiproxy"), address);
+        String token = EngineAddress.newToken();
         proxy.withExposedPorts(API_PORT)
+                .withEnv(RealToxiproxy.TOKEN_VARIABLE, token)
                 .withEnv("LOG_LEVEL", "error")
                 .withCommand("-host=0.0.0.0", "-port=" + API_PORT)
                 .withCreateContainerCmdModifier(
                         command -> container.adopt(proxy.name(), RunContainer.hostConfig(command)))
                 .start();
-        EngineAddress proxyApi = new EngineAddress(proxy.hostAddress(API_PORT), "");
-        if (!awaitApi(proxyApi, READY_TIMEOUT, () -> !proxy.isRunning())) {
+        InetSocketAddress proxyApi = proxy.hostAddress(API_PORT);
+        RealToxiproxy server = new RealToxiproxy(proxyApi, token, address, "");
+        if (!awaitApi(proxyApi, server::requireResponse, READY_TIMEOUT, () -> !proxy.isRunning())) {
             throw new ClusterException("Toxiproxy of the image " + image + " has exited: " + proxy.getLogs());
         }
-        return new RealToxiproxy(proxyApi.socket(), address, "");
+        return server;
     }
 
     /** Waits until the API responds. */
@@ -80,16 +84,25 @@ final class EngineContainer {
     }
 
     void awaitReady(Duration timeout) {
-        if (!awaitApi(api, timeout, () -> process.exitStatus().isPresent())) {
+        if (!awaitApi(
+                api.socket(),
+                () -> api.client().version(),
+                timeout,
+                () -> process.exitStatus().isPresent())) {
             throw new ClusterException("the link engine in container " + container.name()
                     + " has exited (it needs an image with Java 17 or later): "
                     + output.toString(StandardCharsets.UTF_8).strip());
         }
     }
 
+    /** A request that fails until its server is ready. */
+    private interface ApiProbe {
+        void send() throws IOException;
+    }
+
     /** Returns false if the server has exited. */
-    private static boolean awaitApi(EngineAddress api, Duration timeout, BooleanSupplier exited) {
-        BooleanSupplier settled = () -> responds(api) || exited.getAsBoolean();
+    private static boolean awaitApi(InetSocketAddress api, ApiProbe probe, Duration timeout, BooleanSupplier exited) {
+        BooleanSupplier settled = () -> responds(probe) || exited.getAsBoolean();
         if (!Deadline.after(timeout).await(settled, POLL_INTERVAL, "waiting for a link engine")) {
             throw new ClusterException("a container does not respond at " + api + "; if its ports are mapped on"
                     + " another host, set " + DockerDaemon.HOST_OVERRIDE + " to that host");
@@ -97,11 +110,11 @@ final class EngineContainer {
         return !exited.getAsBoolean();
     }
 
-    private static boolean responds(EngineAddress api) {
+    private static boolean responds(ApiProbe probe) {
         try {
-            api.client().version();
+            probe.send();
             return true;
-        } catch (IOException e) {
+        } catch (IOException | LinkException e) {
             return false;
         }
     }

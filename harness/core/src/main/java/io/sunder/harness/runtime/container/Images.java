@@ -26,7 +26,7 @@ public record Images(
         String engine,
         Optional<String> toxiproxy) {
     /** The official Toxiproxy image. */
-    public static final String TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.12.0";
+    public static final String TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.13.0";
 
     /** A Toxiproxy image built locally from the user's binary. */
     public static final String LOCAL_TOXIPROXY = "sunder/toxiproxy:local";

@@ -21,10 +21,16 @@ import java.util.Map;
  * <p>The trace requires that what comes out is a prefix of what went in. Toxiproxy skips a chunk if a toxic is removed
  * while the receiver does not read. TCP never does that, so this stage compares the bytes, and resets the connection at
  * a gap.
+ *
+ * <p>When Toxiproxy removes a toxic, it waits five seconds for each held chunk that it cannot deliver. This stage
+ * therefore gives a stall only one chunk, keeps the others behind it, and reads until Toxiproxy closes its socket.
  */
 final class DetourStage extends FlowStage {
     /** Bounds the copies of the bytes that have not come out. The sender then blocks, as with a full TCP window. */
     private static final long WINDOW_BYTES = 4L << 20;
+
+    /** Small enough that Toxiproxy reads it as one chunk. */
+    private static final int STALLED_CHUNK_BYTES = 1024;
 
     private final Flow flow;
     private final DuplexChannel entry;
@@ -34,11 +40,16 @@ final class DetourStage extends FlowStage {
     /** The bytes that came out during a stall. They are on the heap, and need no release. */
     private final ArrayDeque<ByteBuf> escaped = new ArrayDeque<>();
 
+    /** The bytes that wait behind the chunk that a stall holds. */
+    private final ArrayDeque<ByteBuf> unwritten = new ArrayDeque<>();
+
     private final Map<Long, Observation> observations = new LinkedHashMap<>();
     private ChannelFuture lastWrite;
     private long enteredBytes;
+    private long writtenBytes;
     private long returnedBytes;
     private boolean ended;
+    private boolean endWritten;
     private boolean exitClosed;
 
     /** The part of this stream that has reached a toxic. */
@@ -89,7 +100,35 @@ final class DetourStage extends FlowStage {
         enteredBytes += chunk.readableBytes();
         countUpTo(enteredBytes);
         inside.add(flow.copyOf(chunk.retainedDuplicate()));
-        lastWrite = entry.write(chunk);
+        unwritten.add(isStalled() ? flow.compact(chunk) : chunk);
+        write();
+    }
+
+    /** Writes the bytes that Toxiproxy may have now, and then the end of the stream. */
+    private void write() {
+        while (!unwritten.isEmpty() && (!isStalled() || writtenBytes == returnedBytes)) {
+            ByteBuf chunk = isStalled() && unwritten.element().readableBytes() > STALLED_CHUNK_BYTES
+                    ? unwritten.element().readRetainedSlice(STALLED_CHUNK_BYTES)
+                    : unwritten.remove();
+            writtenBytes += chunk.readableBytes();
+            lastWrite = entry.write(chunk);
+        }
+        if (ended && !endWritten && unwritten.isEmpty()) {
+            endWritten = true;
+            entry.flush();
+            lastWrite.addListener(written -> {
+                ChannelFuture unused = entry.shutdownOutput();
+            });
+        }
+    }
+
+    /** Called when both sockets of the connection are closed. Toxiproxy closes its own once it has nothing left. */
+    void abandon() {
+        unwritten.forEach(ByteBuf::release);
+        unwritten.clear();
+        ended = true;
+        write();
+        pump();
     }
 
     private void countUpTo(long entered) {
@@ -124,10 +163,8 @@ final class DetourStage extends FlowStage {
         observations.values().stream()
                 .filter(each -> each.toxic.delaysEnd() && !exitClosed)
                 .forEach(each -> each.meter.affectedConnections.increment());
+        write();
         entry.flush();
-        lastWrite.addListener(written -> {
-            ChannelFuture unused = entry.shutdownOutput();
-        });
     }
 
     @Override
@@ -137,6 +174,10 @@ final class DetourStage extends FlowStage {
 
     @Override
     void pump() {
+        if (!unwritten.isEmpty()) {
+            write();
+            entry.flush();
+        }
         if (!escaped.isEmpty() && !isStalled()) {
             for (ByteBuf chunk = escaped.poll(); chunk != null; chunk = escaped.poll()) {
                 deliver(chunk);
@@ -201,6 +242,8 @@ final class DetourStage extends FlowStage {
         exitClosed = true;
         inside.forEach(ByteBuf::release);
         inside.clear();
+        unwritten.forEach(ByteBuf::release);
+        unwritten.clear();
         countUpTo(enteredBytes);
         for (Observation each : observations.values()) {
             if (each.closes()

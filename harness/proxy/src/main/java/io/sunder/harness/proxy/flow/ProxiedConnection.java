@@ -258,7 +258,7 @@ public final class ProxiedConnection {
         }
         flows.forEach(Flow::sinkClosed);
         closing = true;
-        detour.forEach(ProxiedConnection::close);
+        flows.forEach(flow -> flow.detour().ifPresent(DetourStage::abandon));
         tap.ifPresent(ConnectionTap::closed);
         onClose.accept(this);
     }

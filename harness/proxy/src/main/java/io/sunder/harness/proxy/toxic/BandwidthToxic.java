@@ -9,7 +9,7 @@ import io.sunder.harness.proxy.flow.ToxicMeter;
 /**
  * Limits the bandwidth.
  *
- * @param rate kilobytes (1000 bytes) per second; at 0 or less, no bytes pass
+ * @param rate kilobytes (1000 bytes) per second; at 0 or less, no bytes pass, whereas Toxiproxy then sets no limit
  */
 record BandwidthToxic(long rate) implements Toxic.Attributes {
     private static final long CAPACITY_BYTES = 64L << 10;
