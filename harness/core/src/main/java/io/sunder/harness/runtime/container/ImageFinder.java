@@ -221,12 +221,16 @@ public final class ImageFinder {
 
     /** Pulls Toxiproxy if that is possible. A user who has built the image of a release probably has no registry. */
     private Optional<String> pullToxiproxy(Target target, String nodes, Consumer<String> notes) {
-        if (source.progress().isEmpty()
-                || target.jvm()
-                        .map(JvmTarget::image)
-                        .filter(image ->
-                                image.published().isPresent() && image.local().equals(nodes))
-                        .isPresent()) {
+        if (source.progress().isEmpty()) {
+            return Optional.empty();
+        }
+        if (target.jvm()
+                .map(JvmTarget::image)
+                .filter(image -> image.published().isPresent() && image.local().equals(nodes))
+                .isPresent()) {
+            notes.accept("the links use the embedded engine: " + Images.TOXIPROXY + " is not present, and is not"
+                    + " pulled for a locally built image of Kafka; pull it with --toxiproxy container, or choose"
+                    + " --toxiproxy embedded");
             return Optional.empty();
         }
         String advice = "; name a mirror with --image toxiproxy=IMAGE, or skip the pull with --toxiproxy embedded";

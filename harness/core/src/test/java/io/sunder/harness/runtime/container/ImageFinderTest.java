@@ -185,6 +185,7 @@ class ImageFinderTest {
         present.add("sunder/kafka:4.4.0");
 
         assertThat(find("kafka", Optional.empty(), Map.of()).engine()).isEqualTo("sunder/kafka:4.4.0");
+        assertThat(lines).last().asString().contains("the links use the embedded engine");
         assertThat(pulls).isEmpty();
     }
 
