@@ -46,6 +46,11 @@ public interface Injection {
         return false;
     }
 
+    /** Returns whether a heal normally takes no time, as opposed to one that restarts a node or moves data. */
+    default boolean healsAtOnce() {
+        return false;
+    }
+
     /** Returns a failure that occurred after {@link #start()} returned, if any. */
     default Optional<String> problem() {
         return Optional.empty();

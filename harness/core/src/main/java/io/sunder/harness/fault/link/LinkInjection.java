@@ -269,6 +269,11 @@ final class LinkInjection implements Injection {
     }
 
     @Override
+    public boolean healsAtOnce() {
+        return true;
+    }
+
+    @Override
     public void heal() {
         healed = true;
         BestEffort.forEach(applied, AppliedEffect::heal);

@@ -11,6 +11,7 @@ import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.history.event.FaultEffects;
 import io.sunder.histories.history.event.FaultEvent;
+import io.sunder.histories.history.event.NemesisEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.ObjectUtils;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +42,9 @@ final class ScheduledFault {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration TRIGGER_POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration HEAL_RETRY_BACKOFF = Duration.ofSeconds(2);
+
+    /** A fault may last this much longer than asked, or half as long again if that is more. */
+    private static final Duration TOLERATED_OVERRUN = Duration.ofSeconds(3);
 
     private enum State {
         WAITING,
@@ -68,6 +73,9 @@ final class ScheduledFault {
 
     /** Only the fault's thread uses the watch. */
     private Condition.Watch watch = Optional::empty;
+
+    /** The time from the injection until the heal was due. Only the fault's thread uses it. */
+    private Optional<Duration> asked = Optional.empty();
 
     private @Nullable Prepared prepared;
     private List<String> targets = List.of();
@@ -203,18 +211,33 @@ final class ScheduledFault {
         }
         watch.close();
         setState(State.ACTIVE);
-        Duration end = clock.now().plus(isOutage() ? FaultSpec.TO_THE_END : spec.duration());
+        Duration active = clock.now();
+        Duration end = active.plus(isOutage() ? FaultSpec.TO_THE_END : spec.duration());
         pollWitness(injection);
         while (healRequests.get() == 0 && clock.now().compareTo(end) < 0 && !injection.isDone()) {
             Duration nextPoll = clock.now().plus(POLL_INTERVAL);
             clock.awaitUninterruptibly(() -> healRequests.get() > 0, nextPoll.compareTo(end) < 0 ? nextPoll : end);
             pollWitness(injection);
         }
+        asked = Optional.of(ObjectUtils.min(end, clock.now()).minus(active));
+    }
+
+    /** Warns if injecting and healing have made the fault last much longer than the scenario says. */
+    private void noteOverrun(Duration planned) {
+        Duration lasted = clock.now().minus(started);
+        if (lasted.minus(planned).compareTo(ObjectUtils.max(TOLERATED_OVERRUN, planned.dividedBy(2))) > 0) {
+            String warning = spec.describe() + " lasted " + DurationText.format(lasted) + " instead of "
+                    + DurationText.format(planned) + ", because it could not be injected or healed in time";
+            log.note(new NemesisEvent.Note(NemesisEvent.NoteKind.WARNING, List.of(warning)));
+        }
     }
 
     private void healAndEnd(Injection injection) {
         OptionalLong invokedEvent = log.nextIndex();
         Optional<String> healError = healWithRetries(injection);
+        if (injection.healsAtOnce()) {
+            guarded(() -> asked.ifPresent(this::noteOverrun));
+        }
         // Some effects, such as a delay, can be counted in full only after the heal.
         guarded(() -> pollWitness(injection));
         guarded(() -> injection.problem().ifPresent(this::setProblem));

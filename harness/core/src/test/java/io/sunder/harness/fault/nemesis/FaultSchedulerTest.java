@@ -20,8 +20,10 @@ import io.sunder.harness.link.Direction;
 import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.FaultEffects;
 import io.sunder.histories.history.event.FaultEvent;
+import io.sunder.histories.history.event.NemesisEvent;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
@@ -45,6 +48,7 @@ class FaultSchedulerTest {
     private final VirtualClock clock = new VirtualClock();
     private final List<String> events = new ArrayList<>();
     private final Map<String, Map<String, Object>> values = new HashMap<>();
+    private final List<String> notes = new ArrayList<>();
     private final List<String> calls = new ArrayList<>();
     private final List<Long> draws = new ArrayList<>();
     /** Runs when a fault calls the method of this name. */
@@ -53,6 +57,7 @@ class FaultSchedulerTest {
     private boolean diskFull;
     private boolean hasEffect;
     private boolean done;
+    private boolean healsAtOnce;
     private boolean roleExists = true;
     private long acknowledged;
     private FaultScheduler nemesis = scheduler(List.of());
@@ -125,6 +130,17 @@ class FaultSchedulerTest {
 
         assertEquals("an event during the heal", events.get(2));
         assertEquals(2L, value("f1 end").get("heal-invoked"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3000, 2900, true, 0", "3000, 5000, true, 1", "20000, 5000, true, 0", "3000, 5000, false, 0"})
+    void aFaultThatLastsMuchLongerThanAskedGetsAWarning(long askedMs, long healMs, boolean atOnce, int warnings) {
+        healsAtOnce = atOnce;
+        hooks.put("heal", () -> clock.sleep(ofMillis(healMs)));
+        start(at("f1", 0, askedMs));
+        clock.runUntilMs(30_000);
+
+        assertEquals(Collections.nCopies(warnings, "warning"), notes);
     }
 
     @Test
@@ -505,6 +521,11 @@ class FaultSchedulerTest {
                     }
 
                     @Override
+                    public void note(NemesisEvent event) {
+                        notes.add(event.f());
+                    }
+
+                    @Override
                     public OptionalLong nextIndex() {
                         return OptionalLong.of(events.size());
                     }
@@ -599,6 +620,11 @@ class FaultSchedulerTest {
         public Optional<String> problem() {
             hook("problem");
             return Optional.empty();
+        }
+
+        @Override
+        public boolean healsAtOnce() {
+            return healsAtOnce;
         }
 
         @Override
