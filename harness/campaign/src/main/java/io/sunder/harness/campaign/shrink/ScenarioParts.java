@@ -71,9 +71,9 @@ final class ScenarioParts {
     private final List<Part> parts = new ArrayList<>();
     private final List<Part> durations = new ArrayList<>();
 
-    ScenarioParts(Scenario scenario, FaultTimes times) {
+    ScenarioParts(Scenario original, FaultTimes times) {
+        this.scenario = withRepetitionsWrittenOut(original);
         this.file = scenario.document();
-        this.scenario = scenario;
         this.references = new FaultReferences(scenario, times);
         for (int i = 0; i < entries().size(); i++) {
             parts.add(new Part(entryLabel(i), PartKind.FAULT, entries().get(i)));
@@ -86,6 +86,17 @@ final class ScenarioParts {
             }
         });
         addDurations();
+    }
+
+    /** Gives each injection of a repeated fault an entry, so that it can be removed by itself. */
+    private static Scenario withRepetitionsWrittenOut(Scenario scenario) {
+        ScenarioDocument document = scenario.document();
+        boolean repeats = document.at(FAULTS).map(YamlValue::list).orElse(List.of()).stream()
+                .anyMatch(entry -> entry.map().containsKey("repeat"));
+        return repeats
+                ? document.withSchedule(scenario.schedule(), scenario.limits().time())
+                        .compile()
+                : scenario;
     }
 
     /** Returns the faults and steps, and then the settings, each in the order of the file. */

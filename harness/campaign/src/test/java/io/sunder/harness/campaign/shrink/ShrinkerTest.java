@@ -53,6 +53,17 @@ class ShrinkerTest {
                 """ + faults);
     }
 
+    @Test
+    void theInjectionsOfARepeatedFaultCanBeRemovedOneByOne() {
+        Scenario flapping =
+                ScenarioFile.parse("s", "{name: s, faults: [{at: 1s, pause: 1, for: 1s, repeat: 3, every: 2s}]}");
+        ScenarioParts parts = new ScenarioParts(flapping, new FaultTimes(flapping));
+
+        assertEquals(
+                Set.of("f1.1", "f1.3"),
+                ids(parts.without(List.of(parts.faults().get(1))).compile()));
+    }
+
     private static Set<String> ids(Scenario scenario) {
         return scenario.faults().stream().map(FaultSpec::id).collect(Collectors.toSet());
     }

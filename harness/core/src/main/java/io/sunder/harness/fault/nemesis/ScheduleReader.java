@@ -81,6 +81,7 @@ public final class ScheduleReader {
                     key("id", ScalarSyntax.TEXT, "The fault's name in reports and triggers. The default is f1, f2, ...")
                             .withSynonyms("name"))
             .and(SCHEDULING_KEYS)
+            .and(Repetition.KEYS)
             .and(DURATION_KEYS.keys())
             .and(RECORDED_KEYS));
 
@@ -135,7 +136,9 @@ public final class ScheduleReader {
     public static FaultSpec readOne(String id, String text, ClusterNames names) {
         YamlValue root = YamlValue.parseInline("fault", text);
         root.map().forEach((key, value) -> {
-            if (SCHEDULING_KEYS.stream().map(KeySyntax::name).anyMatch(key::equals)) {
+            if (Stream.concat(SCHEDULING_KEYS.stream(), Repetition.KEYS.stream())
+                    .map(KeySyntax::name)
+                    .anyMatch(key::equals)) {
                 throw value.error("'" + key + "' is allowed only in a schedule; this fault is injected immediately");
             }
         });
@@ -158,9 +161,8 @@ public final class ScheduleReader {
                 errors.read(() -> waitStep(entry)).ifPresent(entries::add);
             } else if (!StepSyntax.isHeal(entry)) {
                 String defaultId = "f" + ++number;
-                errors.read(() -> spec(SCHEDULED.of(entry).entries(entry), defaultId))
-                        .flatMap(Function.identity())
-                        .ifPresent(entries::add);
+                errors.read(() -> faults(SCHEDULED.of(entry).entries(entry), defaultId))
+                        .ifPresent(entries::addAll);
             } else if (errors.isEmpty()) { // an invalid fault would seem not to be active
                 errors.read(() -> StepSyntax.readHeal(entry, entries)).ifPresent(entries::add);
             }
@@ -181,12 +183,32 @@ public final class ScheduleReader {
         return step;
     }
 
-    /** Reads each part of an entry, even if another part is invalid. */
-    private Optional<FaultSpec> spec(Entries entries, String defaultId) {
-        String id = entries.text("id", defaultId);
+    /** Returns the fault of an entry, or its repetitions, which take the place of its id. None if it is invalid. */
+    private List<ScheduleEntry> faults(Entries entries, String defaultId) {
+        Optional<FaultSpec> spec = spec(entries, defaultId);
+        List<ScheduleEntry> all =
+                spec.map(one -> Repetition.expand(one, entries, timeLimit)).orElse(List.of());
+        if (spec.isPresent() && entries.has(Repetition.KEY)) {
+            List<FaultSpec> repetitions = Schedule.of(all).faults();
+            ids.remove(spec.get().id());
+            repetitions.forEach(fault -> claimId(fault.id(), entries));
+            // The last repetition depends on the trigger of the first, which may close a cycle.
+            Optional.ofNullable(awaited.remove(spec.get().id()))
+                    .ifPresent(other -> repetitions.forEach(fault -> awaited.put(fault.id(), other)));
+        }
+        return all;
+    }
+
+    private void claimId(String id, Entries entries) {
         if (!ids.add(id)) {
             errors.add(entries.owner().error("the fault id '" + id + "' appears twice"));
         }
+    }
+
+    /** Reads each part of an entry, even if another part is invalid. */
+    private Optional<FaultSpec> spec(Entries entries, String defaultId) {
+        String id = entries.text("id", defaultId);
+        claimId(id, entries);
         Optional<Anchor> anchor = errors.read(() -> anchor(id, entries));
         Optional<Duration> duration = errors.read(() -> duration(entries));
         Optional<Fault> fault = errors.read(() -> fault(entries, names)).flatMap(Function.identity());

@@ -31,6 +31,43 @@ class ScheduleReaderTest {
         assertTrue(fault.duration().compareTo(Duration.ofDays(1)) > 0);
     }
 
+    private static Schedule schedule(String entries) {
+        return ScenarioFile.parse("s", "{name: s, time-limit: 30s, faults: [" + entries + "]}")
+                .schedule();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            at: 2s           | {id: f1.1, at: 2s, pause: 1, for: 1s}, {id: f1.2, at: 5s, pause: 1, for: 1s}
+            optional: false  | {id: f1.1, pause: 1, for: 1s}, {wait: 2s}, {id: f1.2, pause: 1, for: 1s}
+            when: {acked: 9} | {id: f1.1, when: {acked: 9}, pause: 1, for: 1s}, \
+                               {id: f1.2, after: {fault: f1.1, delay: 2s}, pause: 1, for: 1s}
+            """)
+    void aRepeatedFaultIsItsInjectionsWrittenOut(String trigger, String writtenOut) {
+        String next = ", {id: next, after: f1.2, kill: 2, restart-after: 1s}";
+
+        assertEquals(
+                schedule(writtenOut + next),
+                schedule("{" + trigger + ", pause: 1, for: 1s, repeat: 2, every: 3s}" + next));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {pause: 1, for: 1s, repeat: 2}                                           | every
+            {at: 1s, pause: 1, repeat: 2, every: 3s}                                 | needs 'for'
+            {pause: 1, for: 3s, repeat: 2, every: 3s}                                | must be longer
+            {at: 3s, pause: 1, for: 1s, repeat: 10, every: 3s}                       | after the end of the run
+            {at: start, cut: 2-to-1, for: 1s, repeat: 2, every: 3s}                  | cannot be combined
+            {at: 1s, pause: 1, for: 1s, repeat: 2, every: 3s}, {after: f1, pause: 2} | there is no fault 'f1'
+            {after: f1.2, pause: 1, for: 1s, repeat: 2, every: 3s}                   | wait for each other
+            """)
+    void aRepetitionThatCannotWorkIsRefused(String entries, String problem) {
+        String message =
+                assertThrows(ScenarioException.class, () -> schedule(entries)).getMessage();
+
+        assertTrue(message.contains(problem), message);
+    }
+
     @Test
     void readsSettingsAndLength() {
         FaultSpec fault =
