@@ -5,20 +5,10 @@ import java.util.Optional;
 
 /**
  * A change to the behavior of a link. An effect is plain data; {@link LinkMesh#apply} activates it and returns an
- * {@link AppliedEffect} for healing. Every effect applies to both established and new connections.
+ * {@link AppliedEffect} for healing. Except for {@link Silence}, an effect applies to both established and new
+ * connections.
  */
-public sealed interface LinkEffect
-        permits Blackhole,
-                Cut,
-                Delay,
-                Limit,
-                FrameEffect,
-                PacketLoss,
-                Reset,
-                SmallSegments,
-                SlowClose,
-                Stall,
-                Throttle {
+public interface LinkEffect {
 
     /** Returns the effect's name in schedules, logs and reports, such as {@code cut} or {@code slow-close}. */
     String kind();

@@ -46,6 +46,43 @@ class LossyEffectsTest {
     }
 
     @Test
+    void silenceHitsOnlyOpenConnectionsAndTellsNeitherEnd() throws IOException {
+        try (Socket old = link.establish();
+                Socket closed = link.establish()) {
+            AppliedEffect silence = link.apply(new Silence(Duration.ZERO), Direction.BOTH);
+            try (Socket fresh = link.establish()) {
+                assertEquals(Optional.empty(), silence.witness());
+
+                EchoLink.send(old, "lost");
+                closed.shutdownOutput();
+
+                await().until(() -> silence.witness().equals(Optional.of("4 bytes dropped on silent connections")));
+                closed.setSoTimeout(200);
+                assertThrows(SocketTimeoutException.class, closed.getInputStream()::read);
+                silence.heal();
+                assertEquals(-1, old.getInputStream().read());
+                EchoLink.roundTrip(fresh, "unaffected by the heal");
+            }
+        }
+    }
+
+    @Test
+    void silenceWithAnIdleTimeSparesBusyConnections() throws IOException {
+        AppliedEffect silence = link.apply(new Silence(Duration.ofSeconds(1)), Direction.BOTH);
+        try (Socket idle = link.establish();
+                Socket busy = link.establish()) {
+            for (long start = System.nanoTime(); System.nanoTime() - start < 1_200_000_000L; ) {
+                EchoLink.roundTrip(busy, "busy");
+            }
+            assertEquals(Optional.empty(), silence.witness());
+
+            EchoLink.send(idle, "late");
+
+            await().until(() -> silence.witness().equals(Optional.of("4 bytes dropped on silent connections")));
+        }
+    }
+
+    @Test
     void cutResetsEstablishedConnectionsAndRefusesNewOnes() throws IOException {
         AppliedEffect cut = link.apply(new Cut(), Direction.BOTH);
         cut.observeConnectionAttempts();

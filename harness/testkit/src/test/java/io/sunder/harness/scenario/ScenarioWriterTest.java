@@ -53,6 +53,7 @@ class ScenarioWriterTest {
               - {at: 2s, delay: {from: any, to: controller, latency: 80ms, jitter: 40ms, direction: request}, for: 5s}
               - {at: 3s, throttle: {link: 2>1, kilobytes-per-second: 20}, for: 5s}
               - {at: 3s, slice: {link: 2>1, average-bytes: 64, variation-bytes: 8, pause: 2ms}, for: 5s}
+              - {at: 3s, silence: {link: 2>1, idle: 5s}, for: 5s}
               - {at: 3s, slow-close: {link: 2>1, delay: 3s}, for: 5s}
               - {at: 3s, limit: {link: 2>1, bytes: 10000000000}, for: 5s}
               - {at: 3s, reset: {link: 2>1, after: 1s}, for: 5s}

@@ -47,6 +47,7 @@ public class FaultEffectsTest {
             limit: {link: 2>1, bytes: 9}                              | {"partition":["2>1"]}
             reset: {link: 2>1, after: 1s}                             | {"partition":["2>1"]}
             packet-loss: {link: 2>1, percent: 5}                      | {"partition":["2>1"]}
+            silence: {link: 2>1, idle: 5s}                            | {"partition":["2>1"]}
             slice: {link: 2>101, average-bytes: 9, pause: 1ms}        | {}
             slow-close: {link: 2>101, delay: 1s}                      | {}
             hold: {link: 2>1, api: Fetch, message: response}          | {"partition":["2>1"]}

@@ -17,13 +17,16 @@ import io.sunder.harness.link.Limit;
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.PacketLoss;
 import io.sunder.harness.link.Reset;
+import io.sunder.harness.link.Silence;
 import io.sunder.harness.link.SlowClose;
 import io.sunder.harness.link.SmallSegments;
 import io.sunder.harness.link.Stall;
 import io.sunder.harness.link.Throttle;
+import io.sunder.histories.history.event.FaultEvent.Wording;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -42,6 +45,12 @@ public final class LinkEffects {
             key("latency", ScalarSyntax.DURATION, "The added delay.").required().withSynonyms("delay", "by"),
             key("jitter", ScalarSyntax.DURATION, "The maximum deviation from the latency.")
                     .orElse(Duration.ZERO));
+
+    private static final KeySyntax IDLE = key(
+                    "idle",
+                    ScalarSyntax.DURATION,
+                    "The time without bytes after which a connection goes silent. By default, all open ones do at once.")
+            .orElse(Duration.ZERO);
 
     /** The {@code effect} of a network partition. */
     static final KeySyntax PARTITION_EFFECT = key(
@@ -190,7 +199,24 @@ public final class LinkEffects {
                                     entries -> new Reset(entries.duration("after")))
                             .withSynonyms("reset_peer"),
                     Reset.class,
-                    reset -> YamlMapping.of("after", reset.after())));
+                    reset -> YamlMapping.of("after", reset.after())),
+            new Type<>(
+                    FaultKind.of(
+                                    "silence",
+                                    "discards the bytes of open or idle connections, while new ones work: idle",
+                                    "{link: 2-to-1, idle: 5s}",
+                                    LinkFault.LINKS.and(List.of(IDLE)),
+                                    (entries, names) -> new LinkFault(
+                                            new Silence(entries.duration("idle")),
+                                            Direction.BOTH,
+                                            LinkFault.links(entries, names)))
+                            .worded(new Wording(
+                                    "connections on {traffic} go silent",
+                                    Optional.of("the silent connections on {traffic} are closed")))
+                            .withSynonyms("firewall", "half-open")
+                            .excludedFromRandom("blackholes already cover it"),
+                    Silence.class,
+                    silence -> YamlMapping.of("idle", YamlMapping.unless(Duration.ZERO, silence.idle()))));
 
     public static final List<FaultKind> KINDS = Stream.concat(
                     TYPES.stream().map(Type::kind), FrameEffects.KINDS.stream())

@@ -14,6 +14,7 @@ import io.sunder.harness.fault.PartitionTraffic;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Requirement;
 import io.sunder.harness.fault.Selector;
+import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.link.AppliedEffect;
 import io.sunder.harness.link.Delay;
@@ -22,6 +23,7 @@ import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.link.Silence;
 import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.history.TargetText;
 import io.sunder.histories.history.event.FaultEffects;
@@ -177,6 +179,13 @@ final class LinkInjection implements Injection {
         if (effect instanceof Delay delay && onLinks.direction() == Direction.BOTH) {
             settings.putAll(YamlMapping.of("round-trip", delay.latency().multipliedBy(2)));
             wording = new Wording(wording.injected() + " each way, {round-trip} per round trip", wording.healed());
+        }
+        if (effect instanceof Silence(var idle)) {
+            wording = new Wording(
+                    idle.isZero()
+                            ? "the open " + wording.injected()
+                            : wording.injected() + " once they have been idle for " + DurationText.format(idle),
+                    wording.healed());
         }
         return wording.filled(List.of(), settings);
     }

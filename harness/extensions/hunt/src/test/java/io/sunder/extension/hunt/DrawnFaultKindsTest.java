@@ -30,6 +30,7 @@ class DrawnFaultKindsTest {
         if (runtime.hasRealNodes()) {
             kinds.add("raise-metadata-version"); // only simulations draw it
         }
+        kinds.add("silence"); // blackholes cover it
         kinds.add("crash-point"); // it needs an application
         List<String> expected = FaultKinds.ALL.stream()
                 .filter(kind -> runtime.has(Capability.SIMULATED_MACHINES) || !kind.needsSimulation())

@@ -19,9 +19,12 @@ import io.sunder.harness.proxy.frame.FrameCapture;
 import io.sunder.harness.proxy.frame.ProtocolState;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,8 @@ public final class ProxiedConnection {
     private List<DuplexChannel> detour = List.of();
 
     private Optional<ConnectionTap> tap = Optional.empty();
+    private final Map<Toxic.Attributes, AtomicLong> sharedTimes = new HashMap<>();
+    private boolean opening = true;
     private boolean counted;
     private boolean closing;
     private boolean resetPending;
@@ -171,6 +176,17 @@ public final class ProxiedConnection {
         client.pipeline().addLast(new Relay(toServer, toClient));
         upstream.pipeline().addLast(new Relay(toClient, toServer));
         reconcile();
+        opening = false;
+    }
+
+    /** Returns whether the stages that are being created are the first ones, so that their toxics are older. */
+    public boolean isOpening() {
+        return opening;
+    }
+
+    /** Returns the times that the stages of both directions share, by the settings of their toxics. */
+    public Map<Toxic.Attributes, AtomicLong> sharedTimes() {
+        return sharedTimes;
     }
 
     boolean isEstablished() {

@@ -19,6 +19,7 @@ public final class ToxicTypes {
             Map.entry("slicer", new SlicerToxic(0, 0, 0)),
             Map.entry("limit_data", new LimitDataToxic(0)),
             Map.entry("retransmission", new PacketLossToxic(0)),
+            Map.entry("silence", new SilenceToxic(0)),
             Map.entry("noop", new Noop()),
             Map.entry("observer", new ObserverToxic(false, false, -1, false, false)),
             Map.entry("kafka_downgrade_api_versions", new ApiVersionsDowngradeToxic()),
