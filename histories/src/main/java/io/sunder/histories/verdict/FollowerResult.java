@@ -18,8 +18,9 @@ import java.util.TreeMap;
  * @param lag the highest age of the oldest record that the leader had and the follower lacked
  * @param lagRecords the highest number of offsets that it is known to have lacked in {@code partition}
  * @param lagBytes their size, from the mean size of those that it fetched; empty without a trace
+ * @param behindAtEnd whether it certainly still lacked a record of {@code partition} when the run ended
  * @param copiedBytesPerSecond during its bottleneck, in all partitions that shared it; without one, during the whole
- *     run. Empty without a trace
+ *     run. Empty if the trace does not show that
  * @param outOfIsr its total time outside the ISR
  * @param isrExits how often it left the ISR, by the id of the leader of the smaller ISR; -1 if there was none
  * @param catchUp the longest time from the heal of a fault of this broker or its links until it was in the ISR, and had
@@ -33,6 +34,7 @@ public record FollowerResult(
         TimeBounds lag,
         long lagRecords,
         OptionalLong lagBytes,
+        boolean behindAtEnd,
         OptionalLong copiedBytesPerSecond,
         TimeBounds outOfIsr,
         Map<Integer, Integer> isrExits,
@@ -60,6 +62,7 @@ public record FollowerResult(
                 partitions.stream().map(each -> each.lag).reduce(TimeBounds.ZERO, TimeBounds::max),
                 worst.lagRecords,
                 worst.lagBytes,
+                worst.behindAtEnd,
                 partitions.stream()
                         .filter(worst::sharesBottleneck)
                         .flatMapToLong(each -> each.copiedBytesPerSecond.stream())

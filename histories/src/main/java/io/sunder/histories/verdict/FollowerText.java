@@ -155,7 +155,7 @@ public final class FollowerText {
                                 .mapToObj(rate -> bytes(rate) + "/s")
                                 .findAny()
                                 .orElse("not known"),
-                worst.isrExits().isEmpty() && worst.outOfIsr().atLeastMs() == 0
+                worst.isrExits().isEmpty() && worst.outOfIsr().isWithin(0)
                         ? NONE
                         : worst.outOfIsr().describe(),
                 worst.catchUp().map(TimeBounds::describe).orElse(NONE));
@@ -187,7 +187,7 @@ public final class FollowerText {
                     + result.bottlenecks().stream()
                             .map(FollowerText::describe)
                             .collect(Collectors.joining("; then ", " ", ""))
-                    + (result.lag().atMostMs().isEmpty() ? "; it was still behind at the end" : ""));
+                    + (result.behindAtEnd() ? "; it was still behind at the end" : ""));
         }
         String others = group.size() == 1
                 ? ""

@@ -40,6 +40,7 @@ final class Bottlenecks {
 
         private Moment nextMiddle;
         private long nanos;
+        private long pauseNanos;
         private long longestNanos;
         private long parts;
         private long lagNanos;
@@ -55,7 +56,11 @@ final class Bottlenecks {
             nextMiddle = from;
         }
 
-        void add(Moment from, Moment to) {
+        void add(Kind kind, Moment from, Moment to) {
+            // Fetches that a link drops do not end a pause.
+            pauseNanos = (kind == Kind.NO_FETCH && parts > 0 && from.copiedBytes == last.copiedBytes)
+                    ? pauseNanos
+                    : from.nanos;
             if (from.nanos - first.nanos >= 2 * (nextMiddle.nanos - first.nanos)) {
                 middle = nextMiddle;
                 nextMiddle = from;
@@ -63,7 +68,7 @@ final class Bottlenecks {
             lastBegun = from;
             last = to;
             nanos += to.nanos - from.nanos;
-            longestNanos = Math.max(longestNanos, to.nanos - from.nanos);
+            longestNanos = Math.max(longestNanos, to.nanos - pauseNanos);
             parts++;
         }
 
@@ -103,7 +108,7 @@ final class Bottlenecks {
      */
     void add(Kind kind, int leader, Moment from, Moment to, long ageNanos, long bytes, Optional<String> error) {
         Span span = spans.computeIfAbsent(kind, _ -> new Span(from));
-        span.add(from, to);
+        span.add(kind, from, to);
         span.bytes += bytes;
         span.leader = leader;
         span.lagNanos = Math.max(span.lagNanos, ageNanos);
@@ -129,9 +134,9 @@ final class Bottlenecks {
         }
     }
 
-    /** Ends the current period, and returns the bottlenecks of the worst one. */
-    List<Bottleneck> worst() {
+    /** Ends the current period, and returns the bottlenecks of the worst one, if it explains most of a lag. */
+    List<Bottleneck> worst(long lagMs) {
         caughtUp();
-        return worst;
+        return 2 * worstLagNanos / NANOS_PER_MS >= lagMs ? worst : List.of();
     }
 }

@@ -92,12 +92,14 @@ public final class FetchExchange {
      * Returns where the time of this exchange went, for a follower that lacked a record.
      *
      * @param lackedSinceNanos since when the leader has had that record
+     * @param ownFaultUntilNanos until when a fault of the follower or its links was active. The trace does not show
+     *     that such a fault has closed the connection
      */
-    Kind bottleneck(FetchApi.Position position, long lackedSinceNanos, boolean inIsr) {
-        if (response == null) {
-            return arrivedNanos == NOT_YET
-                    ? Kind.NO_FETCH
-                    : request.handling() == Handling.HELD ? Kind.LINK : Kind.LEADER;
+    Kind bottleneck(FetchApi.Position position, long lackedSinceNanos, boolean inIsr, long ownFaultUntilNanos) {
+        if (response == null && arrivedNanos != NOT_YET && request.handling() == Handling.HELD) {
+            return Kind.LINK;
+        } else if (response == null) {
+            return arrivedNanos == NOT_YET || ownFaultUntilNanos >= arrivedNanos ? Kind.NO_FETCH : Kind.LEADER;
         } else if (!isDelivered()) {
             return Kind.LINK;
         } else if (error(position.partition()).isPresent()) {

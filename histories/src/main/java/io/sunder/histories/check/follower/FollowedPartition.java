@@ -5,13 +5,13 @@ import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.ObservedState;
 import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
-import io.sunder.histories.history.event.FaultEffects;
-import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.verdict.FollowerResult;
 import io.sunder.histories.verdict.TimeBounds;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
@@ -25,6 +25,10 @@ final class FollowedPartition {
     private final IntFunction<ReplicaListener> listeners;
     private final Map<Integer, FollowedReplica> replicas = new TreeMap<>();
     private final IsrAbsences belowMinimum = new IsrAbsences();
+
+    /** The replicas that may have been added or removed; empty unless a fault has reassigned the partition. */
+    private final Optional<Set<Integer>> reassigned;
+
     private List<Integer> isr = List.of();
     private boolean hasState;
     private int leader = ObservedState.NO_LEADER;
@@ -37,8 +41,14 @@ final class FollowedPartition {
     private boolean knowsAssignment;
     private boolean deleted;
 
-    FollowedPartition(String name, boolean mayLoseStart, Set<Integer> brokers, IntFunction<ReplicaListener> listeners) {
+    FollowedPartition(
+            String name,
+            boolean mayLoseStart,
+            Set<Integer> brokers,
+            Optional<Set<Integer>> reassigned,
+            IntFunction<ReplicaListener> listeners) {
         this.name = name;
+        this.reassigned = reassigned;
         this.log = new LeaderLog(mayLoseStart);
         this.listeners = listeners;
         brokers.forEach(this::replica);
@@ -220,9 +230,8 @@ final class FollowedPartition {
      * Notes a state that the observer has reported.
      *
      * @param earliestNanos before {@code nanos} if the observer could not read the metadata log for some time
-     * @param mayBeRemoved whether a replica that has left the ISR for good may have been removed by a reassignment
      */
-    void observed(Phase phase, int minIsr, Set<Integer> mayBeRemoved, long earliestNanos, long nanos) {
+    void observed(Phase phase, int minIsr, long earliestNanos, long nanos) {
         ObservedState state = phase.state();
         elect(state.leader(), state.epoch(), nanos);
         boolean complete = phase.isCurrent() && !phase.afterMissedEpochs();
@@ -239,8 +248,7 @@ final class FollowedPartition {
             return;
         }
         for (FollowedReplica replica : replicas.values()) {
-            if (!knowsAssignment && mayBeRemoved.contains(replica.broker)) {
-                replica.absences.mayBeIncomplete();
+            if (!knowsAssignment && reassigned.orElse(Set.of()).contains(replica.broker)) {
                 continue;
             }
             boolean absent = replica.assigned && !phase.hasInIsr(replica.broker);
@@ -249,7 +257,7 @@ final class FollowedPartition {
             }
             if (absent || replica.absences.isAbsent()) {
                 replica.catchUp.lacked(-1, absent ? nanos : earliestNanos);
-                replica.wasFollower = true;
+                replica.wasFollower |= state.hasLeader() && state.leader() != replica.broker;
             }
             replica.absences.set(absent, earliestNanos, nanos);
             replica.ran(replica.activeNanos, nanos);
@@ -262,38 +270,41 @@ final class FollowedPartition {
     /** Notes the begin or the heal of a fault, with the faults that are active after it. */
     void faultChanged(RecordedFault fault, Collection<RecordedFault> active, Set<Integer> controllers, long nanos) {
         for (FollowedReplica replica : replicas.values()) {
-            if (deleted
-                    || !replica.assigned
-                    || replica.broker == leader
-                    || hindrance(fault, replica.broker, controllers) == Hindrance.NONE) {
+            FaultReach reach = new FaultReach(replica.broker, logOwner, replicas.keySet(), controllers);
+            if (reach.isOwn(fault)) {
+                replica.ownFaultUntilNanos = active.stream().anyMatch(reach::isOwn) ? Long.MAX_VALUE : nanos;
+            }
+            if (deleted || !replica.assigned || replica.broker == leader) {
                 continue;
             }
             replica.lag.measure(nanos);
             if (replica.absences.isAbsent()) {
                 replica.catchUp.lacked(-1, nanos);
             }
-            if (active.contains(fault)) {
-                replica.catchUp.faulted(nanos);
-            } else {
-                Hindrance remaining = active.stream()
-                        .map(other -> hindrance(other, replica.broker, controllers))
-                        .reduce(Hindrance.NONE, (one, other) -> one.compareTo(other) > 0 ? one : other);
-                boolean own = fault.effects().disturbs(replica.broker, replicas.keySet());
-                replica.catchUp.healed(nanos, own, remaining, log.endOffset());
+            Hindrance now = active.stream()
+                    .map(reach::hindrance)
+                    .max(Comparator.naturalOrder())
+                    .orElse(Hindrance.NONE);
+            boolean starts = !active.contains(fault)
+                    && (reach.isOwn(fault)
+                            || (replica.absences.isAbsent() && now == Hindrance.NONE && !replica.catchUp.isOpen()));
+            if (starts || reach.hindrance(fault) != Hindrance.NONE) {
+                replica.catchUp.faultChanged(now, nanos);
+            }
+            if (starts) {
+                replica.catchUp.healed(log.endOffset(), nanos);
             }
         }
     }
 
-    private Hindrance hindrance(RecordedFault fault, int follower, Set<Integer> controllers) {
-        FaultEffects effects = fault.effects();
-        if (effects.on(follower, Effect.CONTROLLER_PARTITION)
-                || effects.on(logOwner, Effect.CONTROLLER_PARTITION)
-                || controllers.stream().anyMatch(id -> effects.on(id, Effect.values()))) {
-            return Hindrance.DECISIVE;
+    /** Notes that the trace no longer shows the replicas of the metadata log. */
+    void assignmentUnknown(long nanos) {
+        knowsAssignment = false;
+        for (int broker : reassigned.orElse(Set.of())) {
+            replica(broker).assigned = true;
+            replica(broker).absences.set(false, nanos);
         }
-        return effects.disturbs(follower, replicas.keySet()) || effects.disturbs(logOwner, Set.of(follower))
-                ? Hindrance.POSSIBLE
-                : Hindrance.NONE;
+        update(nanos);
     }
 
     /** Notes that the trace no longer shows what the followers receive. */
@@ -301,6 +312,7 @@ final class FollowedPartition {
         settle(nanos);
         measure(nanos);
         replicas.values().forEach(replica -> replica.lag.mayHave(ReplicaLag.UNBOUNDED));
+        assignmentUnknown(nanos);
     }
 
     /** Ends all measurements, because a fault deletes the topic or because the run ends. */
@@ -314,6 +326,11 @@ final class FollowedPartition {
                 replica.catchUp.lacked(-1, nanos);
             }
             replica.catchUp.end(nanos, deleted);
+            if (reassigned.isPresent() && !knowsAssignment) {
+                // A replica may have come and gone without ever being in the ISR.
+                replica.absences.mayBeIncomplete();
+                replica.lag.mayBeIncomplete();
+            }
             replica.absences.set(replica.absences.isAbsent() && !deleted, nanos);
         }
         belowMinimum.set(belowMinimum.isAbsent() && !deleted, nanos);

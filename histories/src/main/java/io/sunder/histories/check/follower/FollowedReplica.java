@@ -35,6 +35,9 @@ final class FollowedReplica {
 
     boolean down;
 
+    /** Until when a fault of the replica or its links was active. */
+    long ownFaultUntilNanos = Long.MIN_VALUE;
+
     /** The latest time at which the replica is known to have run, with the end offset {@link ReplicaLag#has}. */
     long activeNanos;
 
@@ -133,6 +136,9 @@ final class FollowedReplica {
                 lag.agreed(asked.fetchOffset(), exchange.request().timeNanos());
                 ran(activeNanos, nanos);
             }
+            if (delivered) {
+                catchUp.served(nanos);
+            }
             lag.lacked(lag.mayHave(), nanos);
             int bytes = end < 0 ? 0 : result.orElseThrow().bytes();
             Kind kind = account(leader, nanos, bytes);
@@ -179,7 +185,7 @@ final class FollowedReplica {
         long sent = exchange == null ? nanos : Math.max(from, exchange.request().timeNanos());
         Kind kind = exchange == null || position == null
                 ? pause
-                : exchange.bottleneck(position, since, !absences.isAbsent());
+                : exchange.bottleneck(position, since, !absences.isAbsent(), ownFaultUntilNanos);
         // A fetch that never reaches the leader continues the pause before it.
         long pauseEnd = kind == Kind.NO_FETCH && pause == Kind.NO_FETCH ? nanos : sent;
         add(pause, leader, offset, from, pauseEnd, 0, error);
@@ -206,7 +212,7 @@ final class FollowedReplica {
     /** Returns the figures at the end of a run. */
     FollowerResult result(boolean traced, long nanos) {
         TimeBounds longest = lag.longest();
-        List<Bottleneck> limits = bottlenecks.worst();
+        List<Bottleneck> limits = bottlenecks.worst(longest.atLeastMs());
         TimeBounds outside = absences.total(nanos);
         boolean disturbed = outside.atLeastMs() > 0
                 || !absences.exitsByLeader().isEmpty()
@@ -226,7 +232,8 @@ final class FollowedReplica {
                 copiedOffsets == 0
                         ? OptionalLong.empty()
                         : OptionalLong.of(Math.round((double) lag.records() * copiedBytes / copiedOffsets)),
-                traced ? OptionalLong.of(rate) : OptionalLong.empty(),
+                lag.isBehind(),
+                (traced || !limits.isEmpty()) ? OptionalLong.of(rate) : OptionalLong.empty(),
                 outside,
                 absences.exitsByLeader(),
                 catchUp.longest(),

@@ -51,12 +51,13 @@ public final class FollowerCheck {
     public void check(RunEvidence run, Report report) {
         Followers followers = tracker.finish(summary());
         report.add(followers);
-        if (history.expectations().complete()) {
-            history.expectations()
-                    .progress()
-                    .followersMs()
-                    .forEach((limit, byNode) -> check(followers, limit, byNode, report));
-        }
+        history.expectations().progress().followersMs().forEach((limit, byNode) -> {
+            if (history.expectations().complete()) {
+                check(followers, limit, byNode, report);
+            } else {
+                report.untested(Guarantee.AVAILABILITY, limit.key(), "a slice omits the evidence");
+            }
+        });
         steps(StepEvent.Waited.class)
                 .flatMap(wait -> wait.followers().stream())
                 .distinct()

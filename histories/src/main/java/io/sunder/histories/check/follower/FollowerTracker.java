@@ -121,19 +121,13 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
 
     private void add(String name, BiFunction<String, Integer, ReplicaListener> listeners) {
         PartitionTimeline timeline = history.cluster().partition(name);
+        List<Phase> phases = timeline.phases();
         boolean mayLoseStart = history.contract(name).retention() == Contract.RecordRetention.LIMITED
                 || history.faults().deletedBefore(name, EventIndex.NEVER) > 0;
-        FollowedPartition partition =
-                new FollowedPartition(name, mayLoseStart, timeline.replicas(), broker -> listeners.apply(name, broker));
+        FollowedPartition partition = new FollowedPartition(
+                name, mayLoseStart, timeline.replicas(), reassigned(timeline), broker -> listeners.apply(name, broker));
         partitions.put(name, partition);
         brokers.addAll(timeline.replicas());
-        List<Phase> phases = timeline.phases();
-        Set<Integer> reassigned = new HashSet<>();
-        if (!phases.isEmpty() && timeline.mayHaveBeenReassigned(EventIndex.NONE, EventIndex.NEVER)) {
-            reassigned.addAll(timeline.replicas());
-            reassigned.removeIf(
-                    id -> phases.getFirst().hasInIsr(id) && phases.getLast().hasInIsr(id));
-        }
         long began = 0;
         long confirmed = 0;
         for (Phase phase : phases) {
@@ -141,7 +135,7 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
             long event = phase.observedEvent();
             int minIsr = history.contracts(name).weakestBetween(event, event).effectiveMinIsr();
             long earliest = earliestNanos(confirmed, began);
-            at(began, nanos -> partition.observed(phase, minIsr, reassigned, earliest, nanos));
+            at(began, nanos -> partition.observed(phase, minIsr, earliest, nanos));
             confirmed = Math.max(confirmed, history.times().earliestNanos(phase.confirmedEvent()));
             hasController &= phase.isCurrent();
         }
@@ -154,6 +148,18 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
         history.faults()
                 .topicDeletion(name)
                 .ifPresent(fault -> at(fault.beginTime(), nanos -> partition.end(nanos, true)));
+    }
+
+    /** If a partition was reassigned, returns the replicas that are not in both its first and its last ISR. */
+    private static Optional<Set<Integer>> reassigned(PartitionTimeline timeline) {
+        List<Phase> phases = timeline.phases();
+        if (phases.isEmpty() || !timeline.mayHaveBeenReassigned(EventIndex.NONE, EventIndex.NEVER)) {
+            return Optional.empty();
+        }
+        Set<Integer> changed = new HashSet<>(timeline.replicas());
+        changed.removeIf(
+                id -> phases.getFirst().hasInIsr(id) && phases.getLast().hasInIsr(id));
+        return Optional.of(changed);
     }
 
     /** A change that a controller has committed just before it stopped is seen only when the quorum is back. */
@@ -209,6 +215,8 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
             case TraceGap gap -> {
                 if (brokers.contains(TraceMessage.node(gap.from())) && brokers.contains(TraceMessage.node(gap.to()))) {
                     endTrace(gap.describe());
+                } else if (gap.kind() == TraceGap.Kind.METADATA) {
+                    partitions.values().forEach(partition -> partition.assignmentUnknown(nowNanos));
                 }
             }
         }
@@ -261,7 +269,7 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
         Map<String, TimeBounds> belowMinIsr = new HashMap<>();
         partitions.forEach((name, partition) -> {
             partition.end(endNanos, false);
-            partition.results(fetches.any(), endNanos).forEach(all::add);
+            partition.results(isTraced(), endNanos).forEach(all::add);
             belowMinIsr.put(name, partition.belowMinIsr(endNanos));
         });
         if (all.isEmpty()) {

@@ -19,6 +19,7 @@ final class ReplicaLag {
 
     private long mayHave = UNBOUNDED;
     private boolean following;
+    private boolean complete = true;
 
     /** Whether a fault may have shortened its log since {@link #has} was known. */
     private boolean damaged;
@@ -103,7 +104,7 @@ final class ReplicaLag {
             boundAbove(has, nanos);
         }
         if (offset > has && has != UNKNOWN) {
-            catchUp.copied();
+            catchUp.served(nanos);
         }
         has = offset;
         mayHave = Math.max(mayHave, offset);
@@ -136,12 +137,22 @@ final class ReplicaLag {
         }
     }
 
+    /** Notes that the evidence may have missed a lag. */
+    void mayBeIncomplete() {
+        complete = false;
+    }
+
+    boolean isBehind() {
+        return following && mayHave < log.endOffset();
+    }
+
     long records() {
         return records;
     }
 
     /** Returns the longest lag. It has no upper bound if the replica may still be behind. */
     TimeBounds longest() {
-        return TimeBounds.ofNanos(atLeastNanos, atMostNanos, !following || (has >= log.endOffset() && !damaged));
+        return TimeBounds.ofNanos(
+                atLeastNanos, atMostNanos, complete && (!following || (has >= log.endOffset() && !damaged)));
     }
 }

@@ -103,7 +103,8 @@ final class ControllerOutages {
                 boolean continues = stop.paused() || (controllers.size() == 1 && next == null);
                 if (stop.fromNanos() < tenure.firstNanos) {
                     continue;
-                } else if (continues && stop.toNanos() < lostNanos) {
+                }
+                if (continues && stop.toNanos() < lostNanos) {
                     all.add(new Vacancy(stop.fromNanos(), stop.toNanos(), tenure.controller, 0));
                 } else {
                     lostNanos = Math.min(lostNanos, stop.fromNanos());

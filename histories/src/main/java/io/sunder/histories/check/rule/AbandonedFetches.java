@@ -29,7 +29,8 @@ import java.util.stream.LongStream;
 /**
  * The partitions that followers have given up because of an injected error. Kafka's fetcher retries after every error
  * except FENCED_LEADER_EPOCH. That one marks the partition as failed ({@code AbstractFetcherThread.onPartitionFenced}),
- * until a new leader epoch adds it to a fetcher again ({@code ReplicaManager.applyLocalFollowersDelta}).
+ * until a new leader epoch adds it to a fetcher again ({@code ReplicaManager.applyLocalFollowersDelta}). See
+ * {@code docs/reference/faults.md#errors}.
  */
 public final class AbandonedFetches {
     private static final String FENCED = "FENCED_LEADER_EPOCH";
@@ -140,7 +141,7 @@ public final class AbandonedFetches {
         return byPartition.values().stream()
                 .flatMap(List::stream)
                 .filter(fetch -> fetch.untilEvent() == EventIndex.NEVER)
-                .sorted(Comparator.comparing(AbandonedFetch::partition).thenComparing(AbandonedFetch::node))
+                .sorted(Comparator.comparing(AbandonedFetch::partition).thenComparingInt(AbandonedFetch::node))
                 .toList();
     }
 

@@ -267,29 +267,77 @@ class FollowerFiguresTest {
         assertAbout(run.follower(3).catchUp().orElseThrow(), 3000);
     }
 
+    /** The follower restarts at 4 s, and is back at 13 s. Another fault lasts until 10 s. */
     @ParameterizedTest
-    @CsvSource({"5000, 9000", "11000, 3000"})
-    void anotherFaultDelaysTheStartOfThatTimeOnlyIfNothingIsCopiedDuringIt(long firstCopyMs, long expectedMs) {
-        run.events = """
-                @0.5s
-                nemesis: throttle f1 begin 3>1 effects partition=3>1
+    @CsvSource({
+        "0.5, 3>1, partition=3>1, true, 9000, 9000",
+        "0.5, 3>1, partition=3>1, false, 3000, 3000",
+        "6, 3>1, partition=3>1, true, 9000, 9000",
+        "6, 3>1, partition=3>1, false, 3000, 5000",
+        "6, 3>101, controller-partition=3, true, 3000, 9000"
+    })
+    void anotherFaultShortensThatTimeOnlyIfItBlocksTheFollower(
+            double from, String link, String effects, boolean served, long atLeastMs, long atMostMs) {
+        String other = "nemesis: slow f1 begin " + link + " effects " + effects + "\n";
+        run.events = "@0.5s\n" + (from < 1 ? other : "") + """
                 nemesis: kill f2 begin 3
                 @2s
                 controller: orders-0 1 epoch=0 isr=1,2
                 @4s
                 nemesis: kill f2 end 3
-                @10s
-                nemesis: throttle f1 end 3>1
+                @6s
+                %s@10s
+                nemesis: slow f1 end %s
                 @13s
                 controller: orders-0 1 epoch=0 isr=1,2,3
-                """;
+                """.formatted(from < 1 ? "" : other, link);
         run.write(1000, 2);
-        run.write(1100, 2);
-        trace.at(firstCopyMs, 0);
+        for (long millis = 4100; millis < 12000; millis += 500) {
+            if (served || millis < 1000 * from || millis > 10000) {
+                trace.fetched(trace.at(millis, 0).fetch(3, 1, 0, 0, -1), 1);
+            }
+        }
         run.copy(3, 0, 1);
-        trace.at(12000, 0);
-        run.copy(3, 1, 2);
-        assertAbout(run.follower(3).catchUp().orElseThrow(), expectedMs);
+        TimeBounds time = run.follower(3).catchUp().orElseThrow();
+        assertThat(time.atLeastMs()).isBetween(atLeastMs - 20, atLeastMs + 20);
+        assertThat(time.atMostMs().orElseThrow()).isBetween(atMostMs - 20, atMostMs + 20);
+    }
+
+    @Test
+    void aFaultOnItsLinkStartsThatTimeEvenWithoutARecordedEffect() {
+        run.events = "@0.5s\nnemesis: slice f1 begin 3>1\n@4s\nnemesis: slice f1 end 3>1\n";
+        run.write(1000, 2);
+        trace.at(9000, 0);
+        run.copy(3, 0, 1);
+        assertAbout(run.follower(3).catchUp().orElseThrow(), 5000);
+    }
+
+    @Test
+    void aFetchThatACutLeavesUnansweredIsNotBlamedOnTheLeader() {
+        trace.fetch(3, 1, 0, 0, -1);
+        run.write(1000, 2);
+        trace.at(4100, 0);
+        run.copy(3, 0, 1);
+        assertThat(onlyBottleneck().kind()).isEqualTo(Kind.LEADER);
+        run.events = "@0.5s\nnemesis: cut f1 begin 3>1\n@4s\nnemesis: cut f1 end 3>1\n";
+        assertThat(onlyBottleneck().kind()).isEqualTo(Kind.NO_FETCH);
+    }
+
+    @Test
+    void aReassignmentAfterTheEndOfTheTraceLeavesNoUpperBound() {
+        run.events = "@5s\nnemesis: reassign f1 begin orders-0\n@9s\nnemesis: reassign f1 end orders-0\n";
+        assertAbout(run.follower(3).outOfIsr(), 0);
+        trace.truncate("it is full");
+        assertThat(run.follower(3).outOfIsr().atMostMs()).isEmpty();
+        assertThat(run.follower(3).lag().atMostMs()).isEmpty();
+    }
+
+    @Test
+    void aLeaderThatIsDownIsNoFollower() {
+        run.events = "@1s\ncontroller: orders-0 -1 epoch=1 isr=\n@3s\ncontroller: orders-0 1 epoch=2 isr=1,2,3\n";
+        assertThat(run.verdict().followers().brokers())
+                .map(FollowerResult::broker)
+                .containsExactly(2, 3);
     }
 
     @Test
