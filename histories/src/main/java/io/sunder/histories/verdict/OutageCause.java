@@ -59,7 +59,10 @@ public sealed interface OutageCause {
     @JsonTypeName("wrong-leader")
     record WrongLeader(int asked, int leader) implements OutageCause {}
 
-    /** The client's last request got an error, from the broker that serves it or, if it is {@code injected}, from a fault. */
+    /**
+     * The client's last request got an error, from the broker that serves it or, if it is {@code injected}, from a
+     * fault.
+     */
     @JsonTypeName("error")
     record ErrorResponse(int broker, String error, boolean injected) implements OutageCause {}
 

@@ -30,7 +30,9 @@ final class FollowedReplica {
     boolean assigned = true;
     boolean wasFollower;
 
-    /** After an exit or a loss of data, only evidence from this time on shows that the replica runs, and what it has. */
+    /**
+     * After an exit or a loss of data, only evidence from this time on shows that the replica runs, and what it has.
+     */
     long restartNanos = Long.MIN_VALUE;
 
     boolean down;

@@ -50,8 +50,8 @@ final class SendTotals {
 
     /**
      * Returns the totals of each part. The rates and latencies omit the start of the clients, the end of the run, and
-     * each slot in which the harness was suspended. Failures count everywhere. A send that a later fault has held counts
-     * for that fault.
+     * each slot in which the harness was suspended. Failures count everywhere. A send that a later fault has held
+     * counts for that fault.
      */
     static Map<Part, SendTotals> byPart(HistoryIndex history) {
         Map<Part, SendTotals> totals = new LinkedHashMap<>();

@@ -118,7 +118,12 @@ final class ClientObstacles {
                                 .filter(_ -> read.request.toNode() == leader)
                                 .flatMap(_ -> unanswered(read, moment))
                                 .or(() -> coordinator(read, moment))
-                                .or(() -> wrongLeader(read, leader))));
+                                .or(() -> wrongLeader(read, leader))))
+                // After a follower's error, a consumer asks the leader, which may send it to a follower again.
+                .or(() -> moment.exchanges()
+                        .failedRead(partition)
+                        .filter(_ -> contract.followerReads())
+                        .flatMap(read -> error(read, partition, read.request.toNode(), moment)));
     }
 
     private static Optional<OutageCause> blocked(int leader, Moment moment) {

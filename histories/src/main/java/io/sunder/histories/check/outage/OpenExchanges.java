@@ -113,6 +113,9 @@ final class OpenExchanges {
     /** For each partition and consumer, the last exchange whose response has named the partition. */
     private final Map<String, Map<String, Exchange>> consumed = new HashMap<>();
 
+    /** For each partition, the last fetch of a consumer that got an error, unless any has got records since. */
+    private final Map<String, Exchange> failedReads = new HashMap<>();
+
     /** Records a request that has arrived at its link. */
     void onRequest(TraceMessage request) {
         boolean ofClient = request.from().equals(TraceMessage.CLIENT);
@@ -169,6 +172,11 @@ final class OpenExchanges {
             }
             if (exchange.channel.lane == Lane.CONSUME) {
                 consumed.computeIfAbsent(part.partition(), _ -> new HashMap<>()).put(response.clientId(), exchange);
+                if (!part.error().equals(MessageBody.NO_ERROR)) {
+                    failedReads.put(part.partition(), exchange);
+                } else if (part instanceof FetchApi.Result result && result.bytes() > 0) {
+                    failedReads.remove(part.partition());
+                }
             }
         }
         return Optional.of(exchange);
@@ -208,6 +216,11 @@ final class OpenExchanges {
                 exchange -> exchange.position(partition)
                         .filter(position -> position.fetchOffset() <= offset)
                         .isPresent());
+    }
+
+    /** Returns the last fetch of a partition that failed, if no consumer has got its records since. */
+    Optional<Exchange> failedRead(String partition) {
+        return Optional.ofNullable(failedReads.get(partition));
     }
 
     /** Returns the last fetch that a leader has received from a follower, if it includes a partition. */

@@ -33,8 +33,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Adds the causes to the outages of the partitions, and finds those of the controller quorum. Where the trace is absent,
- * has ended or has had a gap, only the observer's reports and the faults count.
+ * Adds the causes to the outages of the partitions, and finds those of the controller quorum. Where the trace is
+ * absent, has ended or has had a gap, only the observer's reports and the faults count.
  */
 public final class OutageCheck {
 

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         name = "explain",
         subcommands = {DumpCommand.class, SliceCommand.class},
         description = {
-            "Shows the events behind an anomaly, a record, an outage or a client.",
+            "Tells the story of an anomaly, a record, an outage or a client.",
             "By default it explains the first violation, or else the allowed loss, or else the longest outage. It tells the story in a few lines, and then lists the events of the record with the faults and elections.",
             ""
         },
