@@ -352,6 +352,18 @@ class OutageCheckTest {
     }
 
     @Test
+    void aConsumerThatTheLeaderSendsBackToAFailingFollowerWaitsForThatFollower() {
+        readsStop("follower-reads=true");
+        caughtUpAt(39_000, 1, 2, 3);
+        trace.produced(trace.produce(1, -1, 1), 1);
+        at(40_010);
+        trace.fetchFailed(trace.fetch(CLIENT, 2, 1, 0, -1), "OFFSET_OUT_OF_RANGE");
+        trace.fetched(trace.fetch(CLIENT, 1, 1, 0, -1), 2);
+        assertThat(longest(Outage.Kind.READS).cause())
+                .isEqualTo(new OutageCause.ErrorResponse(2, "OFFSET_OUT_OF_RANGE", false));
+    }
+
+    @Test
     void anOpenTransactionHoldsBackAConsumerOfCommittedRecords() {
         readsStop("isolation=read_committed");
         caughtUpAt(39_000, 1, 2, 3);
