@@ -11,10 +11,18 @@ import java.util.TreeSet;
  * How a follower really fared, from the files of the replicas and of the controller.
  *
  * @param lagNanos the highest age of the oldest entry that a running leader had in its log, beyond the follower's end
- * @param lagOfOffsetsNanos the same, if the entries count that compaction has removed from the leader's log
+ * @param lagOfOffsetsNanos the same, if the entries count that compaction has removed, or that a request may have
+ *     deleted. The files do not show which leaders have applied such a request
+ * @param followed whether another broker ever led the partition
  */
 public record FollowerTruth(
-        String partition, int broker, long lagNanos, long lagOfOffsetsNanos, long outOfIsrNanos, int isrExits) {
+        String partition,
+        int broker,
+        long lagNanos,
+        long lagOfOffsetsNanos,
+        long outOfIsrNanos,
+        int isrExits,
+        boolean followed) {
     /** The evidence on one partition. */
     record Logs(String partition, LogTree tree, List<IsrState> states, ClientOperations clients, LogStarts starts) {
         IsrState stateAt(long nanos) {
@@ -40,15 +48,14 @@ public record FollowerTruth(
                             && drop.nanos() <= nanos);
         }
 
-        long startOffset(int node, long nanos) {
-            long deleted = clients.faults().stream()
-                    .filter(fault -> fault.witnessed() && fault.doneNanos() <= nanos)
+        long deletedBefore(long nanos) {
+            return clients.faults().stream()
+                    .filter(fault -> fault.beginNanos() <= nanos)
                     .flatMap(fault -> fault.effect("record-deletion").valueStream())
                     .filter(deletion -> deletion.get("partition").asString().equals(partition))
                     .mapToLong(deletion -> deletion.get("before").asLong())
                     .max()
                     .orElse(0);
-            return Math.max(deleted, starts.offsetAt(partition, node, nanos));
         }
     }
 
@@ -59,6 +66,7 @@ public record FollowerTruth(
         // Lag grows until one of these times.
         NavigableSet<Long> times = new TreeSet<>(logs.clients.changes());
         times.add(end);
+        times.addAll(logs.starts.times());
         logs.states.forEach(state -> times.add(state.nanos()));
         logs.tree.drops().forEach(drop -> times.add(drop.nanos()));
         times.addAll(logs.tree.endOffsets(broker).tailMap(0L).keySet());
@@ -68,11 +76,11 @@ public record FollowerTruth(
             long nanos = time - 1;
             int leader = logs.stateAt(nanos).leader();
             if (leader >= 0 && leader != broker && logs.clients.runs(leader, nanos)) {
-                List<LogEntry> lacked = lacked(logs, entries, leader, broker, nanos);
-                if (!lacked.isEmpty()) {
-                    lag = Math.max(lag, nanos - lacked.getFirst().writtenNanos);
-                    lagOfOffsets = Math.max(lagOfOffsets, nanos - lacked.getLast().writtenNanos);
-                }
+                long start = logs.starts.offsetAt(logs.partition, leader, nanos);
+                List<LogEntry> kept = lacked(logs, entries, Math.max(start, logs.deletedBefore(nanos)), broker, nanos);
+                List<LogEntry> all = lacked(logs, entries, start, broker, nanos);
+                lag = Math.max(lag, kept.isEmpty() ? 0 : nanos - kept.getFirst().writtenNanos);
+                lagOfOffsets = Math.max(lagOfOffsets, all.isEmpty() ? 0 : nanos - all.getLast().writtenNanos);
             }
         }
         long outside = 0;
@@ -85,18 +93,28 @@ public record FollowerTruth(
                 exits += logs.states.get(i - 1).isr().contains(broker) ? 1 : 0;
             }
         }
-        return new FollowerTruth(logs.partition, broker, lag, lagOfOffsets, outside, exits);
+        return new FollowerTruth(
+                logs.partition,
+                broker,
+                lag,
+                lagOfOffsets,
+                outside,
+                exits,
+                logs.states.stream().anyMatch(state -> state.leader() >= 0 && state.leader() != broker));
     }
 
     /** Returns the leader's first entry beyond the follower's end, and then its ancestors that are beyond it too. */
-    private static List<LogEntry> lacked(Logs logs, List<LogEntry> entries, int leader, int follower, long nanos) {
+    private static List<LogEntry> lacked(Logs logs, List<LogEntry> entries, long start, int follower, long nanos) {
         List<LogEntry> lacked = new ArrayList<>();
-        long start = logs.startOffset(leader, nanos);
+        int leader = logs.stateAt(nanos).leader();
+        // A follower that has diverged ends at the first offset where it has, or has cleaned, another entry.
         long end = entries.stream()
-                .filter(entry -> entry.isHeld(follower, nanos) && !entry.isHeld(leader, nanos))
+                .filter(entry ->
+                        entry.offset() >= start && entry.isHeld(leader, nanos) && !entry.isHeld(follower, nanos))
+                .filter(entry -> logs.tree.between(entry.offset() - 1, entry.offset() + 1).stream()
+                        .anyMatch(other -> other.isHeld(follower, nanos)
+                                || (entry.firstHeldNanos(follower) > nanos && logs.hasCleaned(follower, other, nanos))))
                 .mapToLong(LogEntry::offset)
-                .filter(offset -> logs.tree.between(offset - 1, offset + 1).stream()
-                        .anyMatch(other -> other.isHeld(leader, nanos)))
                 .reduce(logs.tree.endOffsets(follower).floorEntry(nanos).getValue(), Math::min);
         LogEntry first = entries.stream()
                 .filter(entry -> entry.offset() >= Math.max(start, end) && entry.isHeld(leader, nanos))

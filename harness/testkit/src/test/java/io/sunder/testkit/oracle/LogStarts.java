@@ -39,6 +39,10 @@ final class LogStarts {
         }
     }
 
+    List<Long> times() {
+        return rises.stream().map(Rise::nanos).toList();
+    }
+
     /** Returns the highest offset to which retention had raised the start of a replica's log by a time, or 0. */
     long offsetAt(String partition, int node, long nanos) {
         return rises.stream()

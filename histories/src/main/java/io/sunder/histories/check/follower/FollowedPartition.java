@@ -134,13 +134,13 @@ final class FollowedPartition {
         replicas.values().forEach(replica -> replica.lag.measure(nanos));
     }
 
-    /** Notes a response of the leader, with its log start offset, or -1 if that is unchanged. */
-    void served(long startOffset, long nanos) {
+    /** Notes a response of the leader, with the log start offset that it had at some time, or -1 if it is unchanged. */
+    void served(long startOffset, long atNanos, long nanos) {
         running(leader, nanos, nanos);
         if (startOffset > log.startOffset()) {
             replicas.values().forEach(replica -> replica.lag.measureBeforeChange(nanos));
         }
-        log.startsAt(Math.max(startOffset, log.startOffset()), nanos);
+        log.startsAt(Math.max(startOffset, log.startOffset()), atNanos);
     }
 
     /** Notes evidence of what a broker had at one time, which became known at another. */

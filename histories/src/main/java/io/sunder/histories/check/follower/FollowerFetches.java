@@ -118,7 +118,7 @@ final class FollowerFetches {
                     end = Math.max(end, batch.lastOffset() + 1);
                 }
                 partition.log.had(end, response.timeNanos());
-                partition.served(result.logStartOffset(), response.timeNanos());
+                partition.served(result.logStartOffset(), response.timeNanos(), response.timeNanos());
             } else if (partition != null && !result.batches().isEmpty()) {
                 // A deposed leader goes on until it knows, and its records may reach the next one.
                 ReplicaLag deposed = partition.replica(response.fromNode()).lag;
@@ -131,7 +131,7 @@ final class FollowerFetches {
                     && member.partition.isLedBy(response.fromNode())
                     && body.error().equals(MessageBody.NO_ERROR)
                     && exchange.result(member.position.partition()).isEmpty()) {
-                member.partition.served(-1, response.timeNanos());
+                member.partition.served(-1, response.timeNanos(), response.timeNanos());
             }
         }
         await(fetcher, response);

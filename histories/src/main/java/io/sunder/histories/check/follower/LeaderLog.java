@@ -56,7 +56,7 @@ final class LeaderLog {
     /** Notes that the log began at an offset at a time. */
     void startsAt(long offset, long nanos) {
         startOffset = offset;
-        startKnownNanos = nanos;
+        startKnownNanos = Math.max(startKnownNanos, nanos);
     }
 
     /** Returns the latest time, up to a given one, at which the log certainly had the records from its known start. */
@@ -143,7 +143,8 @@ final class LeaderLog {
             }
             endOffset = offset;
         }
-        startsAt(0, 0);
+        startOffset = 0;
+        startKnownNanos = 0;
         notPassed.size(countAtMost(notPassed, endOffset - 1));
         notPassedNanos.size(notPassed.size());
     }

@@ -102,7 +102,11 @@ final class ProducedRecords {
             }
             if (appended) {
                 partition.log.had(offset, response.timeNanos());
-                partition.served(result.logStartOffset(), response.timeNanos());
+                // The response may have waited for the followers since the append.
+                partition.served(
+                        result.logStartOffset(),
+                        Math.min(offer.earliestNanos(), response.timeNanos()),
+                        response.timeNanos());
             }
         }
         offer.connection.answeredSequence = offer.request.sequence();
