@@ -13,8 +13,8 @@ final class FollowerComparison {
     /** A message takes a moment from a broker to its link, and a broker to learn of an election. */
     private static final long LAG_ERROR_MS = 200;
 
-    /** The observer reports each change of an ISR up to one poll after it is committed. */
-    private static final long ISR_ERROR_MS = 200;
+    /** The observer reports each change of an ISR up to two polls after it is committed. */
+    private static final long ISR_ERROR_MS = 300;
 
     /** From this lag on, a follower must count as disturbed, unless its lag is marked as a bound. */
     private static final long DISTURBED_MS = 1_000 + LAG_ERROR_MS;

@@ -60,6 +60,8 @@ final class ClientOperations {
         }
     }
 
+    private static final long START_NANOS = 50_000_000;
+
     final List<Ack> acks = new ArrayList<>();
     final List<Receipt> receipts = new ArrayList<>();
     final List<Succession> successions = new ArrayList<>();
@@ -110,10 +112,10 @@ final class ClientOperations {
         }
     }
 
-    /** Returns whether a node's process exists at a time. */
+    /** Returns whether a node's process exists at a time, and has had the time to start. */
     boolean runs(int node, long nanos) {
         Map.Entry<Long, Boolean> last = running.get(node).floorEntry(nanos);
-        return last != null && last.getValue();
+        return last != null && last.getValue() && nanos - last.getKey() > START_NANOS;
     }
 
     /** Returns the times at which a process started or exited, or a fault took effect. */

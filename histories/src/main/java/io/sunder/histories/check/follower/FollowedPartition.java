@@ -195,7 +195,9 @@ final class FollowedPartition {
             if (fromNanos >= replica.activeNanos) {
                 // A follower may have the records of an earlier leader, until it has fetched from this one.
                 boolean agrees = traced
-                        ? replica.lag.mayHave() != ReplicaLag.UNBOUNDED && offset <= log.endOffset()
+                        ? !replica.lag.hasDiverged()
+                                && replica.lag.mayHave() != ReplicaLag.UNBOUNDED
+                                && offset <= log.endOffset()
                         : report.isPolled() && report.epoch() >= firstEpoch;
                 long common = Math.min(offset, agrees || firstEpoch < 0 ? replica.lag.mayHave() : replica.lag.has());
                 log.had(common, nanos);

@@ -129,6 +129,22 @@ class FollowerFiguresTest {
     }
 
     @Test
+    void theLogEndOfADivergedReplicaSaysNothingAboutTheRecordsOfTheNewLeader() {
+        run.write(1000, 2, 3);
+        run.write(1100, 3);
+        run.events = """
+                @2s
+                controller: orders-0 2 epoch=1 isr=2
+                @3s
+                observer: orders-0 2 leo=1 hw=1 epoch=1
+                @4s
+                observer: orders-0 2 leo=2 hw=2 epoch=1
+                observer: orders-0 3 leo=2 hw=1 epoch=1
+                """;
+        assertThat(run.follower(3).lag().atLeastMs()).isBetween(15_990L, 16_010L);
+    }
+
+    @Test
     void aWipedFollowerLacksTheOldestRecord() {
         run.write(1000, 2, 3);
         run.write(7000, 2, 3);
