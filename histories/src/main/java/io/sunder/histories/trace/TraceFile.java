@@ -122,6 +122,7 @@ public final class TraceFile {
 
     /**
      * Passes the entries to a consumer during the next read by anyone, so that the file is parsed once for all of them.
+     * The consumers can run in parallel, and must not use this trace themselves.
      *
      * @return reads the file unless that has happened, and then returns or throws what {@link #read} would have
      */
@@ -137,7 +138,7 @@ public final class TraceFile {
         waiting.removeAll(all);
         try {
             if (!all.isEmpty()) {
-                TraceSummary summary = parse(entry -> all.forEach(each -> each.accept(entry)));
+                TraceSummary summary = parse(all);
                 all.forEach(each -> each.summary.complete(summary));
             }
         } catch (RuntimeException e) {
@@ -153,7 +154,7 @@ public final class TraceFile {
         }
     }
 
-    private TraceSummary parse(Consumer<TraceEntry> consumer) {
+    private TraceSummary parse(List<SharedRead> reads) {
         if (path.isEmpty()) {
             return MISSING;
         }
@@ -162,10 +163,11 @@ public final class TraceFile {
         }
         Optional<LoadedTrace> inMemory = loaded.join();
         if (inMemory.isPresent()) {
-            inMemory.get().entries().forEach(consumer);
+            reads.parallelStream().forEach(read -> inMemory.get().entries().forEach(read::accept));
             return inMemory.get().summary();
         }
-        TraceReader reader = new TraceReader(path.get(), Optional.of(consumer));
+        TraceReader reader =
+                new TraceReader(path.get(), Optional.of(entry -> reads.forEach(read -> read.accept(entry))));
         return reader.read().orElseGet(reader::summary);
     }
 

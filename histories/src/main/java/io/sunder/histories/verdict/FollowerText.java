@@ -100,7 +100,7 @@ public final class FollowerText {
         return worse.isrExits().keySet().equals(other.isrExits().keySet())
                 && isFlapping(worse) == isFlapping(other)
                 && kinds(worse).equals(kinds(other))
-                && isClose(worse.lag(), other.lag())
+                && (hadNoFetch(worse) || isClose(worse.lag(), other.lag()))
                 && isClose(worse.outOfIsr(), other.outOfIsr());
     }
 

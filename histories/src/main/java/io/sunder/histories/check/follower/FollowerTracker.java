@@ -225,7 +225,8 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
     private void onMessage(TraceMessage message) {
         switch (message.body()) {
             case FetchApi.Request body
-            when body.replicaId() >= 0 && message.fromNode() >= 0 -> fetches.requested(message, body);
+            when body.replicaId() >= 0 && message.fromNode() >= 0 && !body.concerns(MetadataChange.LOG) ->
+                fetches.requested(message, body);
             case FetchApi.Response body -> fetches.responded(message, body);
             case ProduceApi.Request body -> produced.requested(message, body);
             case ProduceApi.Response body -> produced.responded(message, body);
