@@ -167,7 +167,7 @@ public final class FollowerText {
 
     private static String lag(FollowerResult result) {
         return result.lag().describe()
-                + (result.lagRecords() == 0
+                + ((result.lagRecords() == 0 || result.lag().atLeastMs() == 0)
                         ? ""
                         : result.lagBytes().stream()
                                 .mapToObj(size -> ", " + bytes(size))

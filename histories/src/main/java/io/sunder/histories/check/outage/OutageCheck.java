@@ -63,13 +63,15 @@ public final class OutageCheck {
         quorum = new ControllerOutages(history, cluster);
         List<PartitionSummary> partitions = run.partitions().partitions();
         // The table of the faults' costs also has the causes of shorter outages.
-        outages = Stream.concat(
+        List<Outage> all = Stream.concat(
                         partitions.stream().flatMap(partition -> partition.outages().stream()),
                         PartitionImpacts.combined(partitions).values().stream()
                                 .flatMap(impact ->
                                         Stream.concat(impact.writeOutage().stream(), impact.readOutage().stream())))
                 .distinct()
-                .map(OutageSamples::new)
+                .toList();
+        outages = all.stream()
+                .map(outage -> new OutageSamples(outage, all.size()))
                 .toList();
         waiting.addAll(outages);
         reading = run.trace().readLater(this::onEntry);
@@ -100,8 +102,16 @@ public final class OutageCheck {
         long fromMs = NANOSECONDS.toMillis(vacancy.fromNanos());
         long toMs = NANOSECONDS.toMillis(vacancy.toNanos());
         long pausedMs = NANOSECONDS.toMillis(SendWindows.pausedNanos(vacancy.fromNanos(), vacancy.toNanos(), pauses));
-        OutageSamples samples = new OutageSamples(new Outage(
-                Outage.Kind.CONTROLLER, "", fromMs, toMs, toMs - fromMs - pausedMs, OptionalLong.empty(), List.of()));
+        OutageSamples samples = new OutageSamples(
+                new Outage(
+                        Outage.Kind.CONTROLLER,
+                        "",
+                        fromMs,
+                        toMs,
+                        toMs - fromMs - pausedMs,
+                        OptionalLong.empty(),
+                        List.of()),
+                1);
         while (!samples.isComplete()) {
             samples.add(quorum.cause(vacancy, samples.nextNanos()));
         }

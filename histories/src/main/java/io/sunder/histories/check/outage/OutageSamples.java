@@ -18,6 +18,10 @@ final class OutageSamples {
 
     private static final long MIN_STEP_MS = 10;
     private static final long MAX_STEPS = 200;
+    private static final long MIN_STEPS = 20;
+
+    /** The steps that the outages of a run share. One fault can stop a thousand partitions. */
+    private static final long SHARED_STEPS = 10_000;
 
     /** Consecutive steps with one cause. */
     private record Run(OutageCause cause, long fromMs, long toMs) {}
@@ -27,9 +31,11 @@ final class OutageSamples {
     private final List<Run> runs = new ArrayList<>();
     private long reachedMs;
 
-    OutageSamples(Outage outage) {
+    /** Prepares the samples of one of a number of outages. */
+    OutageSamples(Outage outage, int count) {
+        long steps = Math.clamp(SHARED_STEPS / count, MIN_STEPS, MAX_STEPS);
         this.outage = outage;
-        this.stepMs = Math.max(MIN_STEP_MS, Math.ceilDiv(outage.toMs() - outage.fromMs(), MAX_STEPS));
+        this.stepMs = Math.max(MIN_STEP_MS, Math.ceilDiv(outage.toMs() - outage.fromMs(), steps));
         this.reachedMs = outage.fromMs();
     }
 
