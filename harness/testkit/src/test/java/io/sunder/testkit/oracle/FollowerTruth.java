@@ -32,14 +32,19 @@ public record FollowerTruth(
                     .orElse(states.getFirst());
         }
 
-        /** Returns whether a replica has removed an entry in a cleanup, and no fault has destroyed its data since. */
-        boolean hasCleaned(int node, LogEntry entry, long nanos) {
-            long lastLoss = clients.faults().stream()
+        /** Returns when a fault had last destroyed data of a node, as of a time. */
+        long lastLoss(int node, long nanos) {
+            return clients.faults().stream()
                     .filter(fault -> fault.beginNanos() <= nanos)
                     .filter(fault -> fault.effect("data-loss").valueStream().anyMatch(id -> id.asInt() == node))
                     .mapToLong(ClientOperations.InjectedFault::doneNanos)
                     .max()
                     .orElse(Long.MIN_VALUE);
+        }
+
+        /** Returns whether a replica has removed an entry in a cleanup, and no fault has destroyed its data since. */
+        boolean hasCleaned(int node, LogEntry entry, long nanos) {
+            long lastLoss = lastLoss(node, nanos);
             return tree.drops().stream()
                     .anyMatch(drop -> drop.entry().equals(entry)
                             && drop.node() == node
@@ -76,7 +81,7 @@ public record FollowerTruth(
             long nanos = time - 1;
             int leader = logs.stateAt(nanos).leader();
             if (leader >= 0 && leader != broker && logs.clients.runs(leader, nanos)) {
-                long start = logs.starts.offsetAt(logs.partition, leader, nanos);
+                long start = logs.starts.offsetAt(logs.partition, leader, logs.lastLoss(leader, nanos), nanos);
                 List<LogEntry> kept = lacked(logs, entries, Math.max(start, logs.deletedBefore(nanos)), broker, nanos);
                 List<LogEntry> all = lacked(logs, entries, start, broker, nanos);
                 lag = Math.max(lag, kept.isEmpty() ? 0 : nanos - kept.getFirst().writtenNanos);

@@ -43,10 +43,13 @@ final class LogStarts {
         return rises.stream().map(Rise::nanos).toList();
     }
 
-    /** Returns the highest offset to which retention had raised the start of a replica's log by a time, or 0. */
-    long offsetAt(String partition, int node, long nanos) {
+    /** Returns the highest offset to which retention had raised the start of a replica's log in a period, or 0. */
+    long offsetAt(String partition, int node, long fromNanos, long nanos) {
         return rises.stream()
-                .filter(rise -> rise.node == node && rise.partition.equals(partition) && rise.nanos <= nanos)
+                .filter(rise -> rise.node == node
+                        && rise.partition.equals(partition)
+                        && fromNanos < rise.nanos
+                        && rise.nanos <= nanos)
                 .mapToLong(Rise::offset)
                 .max()
                 .orElse(0);
