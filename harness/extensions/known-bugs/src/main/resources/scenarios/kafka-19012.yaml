@@ -15,7 +15,7 @@ workload: {name: log, client: "java:4.1.1", producers: 1, in-flight: 480, consum
 time-limit: 70s
 min-acknowledged: 50
 faults:
-  - {id: slow, at: 0s, throttle: {from: client, to: 1, direction: request, kilobytes-per-second: 130}}
+  - {id: slow, at: 0s, throttle: {from: client, to: 1, direction: request, kilobytes-per-second: 130, per: connection}}
 seed: 1
 reproduces:
   ticket: KAFKA-19012

@@ -11,6 +11,7 @@ import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.proxy.frame.NewerVersions;
+import io.sunder.histories.trace.TraceMessage;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -104,6 +105,13 @@ public abstract class BrokerCluster implements AutoCloseable {
     /** Returns the {@code node.id} of a controller. */
     public int kafkaId(int controller) {
         return nodesInSameProcess(controller).get(0);
+    }
+
+    /** Returns the machine at a link's end: on a combined node, the broker's id. */
+    public String machine(String end) {
+        return hasCombinedNodes() && !TraceMessage.isClient(end)
+                ? Integer.toString(kafkaId(Integer.parseInt(end)))
+                : end;
     }
 
     /** Returns the broker ids that the cluster itself reports, from broker 1 on. Valid after {@link #checkMesh}. */

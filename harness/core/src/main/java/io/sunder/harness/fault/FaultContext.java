@@ -7,7 +7,6 @@ import io.sunder.harness.cluster.Instance;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.event.FaultEffects;
-import io.sunder.histories.trace.TraceMessage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -179,9 +178,7 @@ public final class FaultContext {
 
     /** Returns the id under which a link's end takes part in network partitions: on a combined node, the broker's. */
     public String machine(String end) {
-        return cluster.hasCombinedNodes() && !TraceMessage.isClient(end)
-                ? Integer.toString(cluster.kafkaId(Integer.parseInt(end)))
-                : end;
+        return cluster.machine(end);
     }
 
     /** Returns the {@link #machine} of each selected node. */

@@ -26,6 +26,11 @@ public record Delay(Duration latency, Duration jitter) implements LinkEffect {
         this(latency, Duration.ZERO);
     }
 
+    /** Returns what this delay adds to a round trip. */
+    public Duration roundTrip(Direction direction) {
+        return latency.multipliedBy(direction.streams().size());
+    }
+
     @Override
     public String kind() {
         return "delay";

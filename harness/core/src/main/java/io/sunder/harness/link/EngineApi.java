@@ -10,7 +10,9 @@ import io.sunder.harness.proxy.frame.CaptureSource;
 import io.sunder.harness.proxy.frame.FrameCapture;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -70,6 +72,12 @@ final class EngineApi {
     String takeDetour(String proxy, String via) throws IOException {
         return JSON.readTree(http.require("POST", "proxies/" + proxy + "/detour", JSON.writeValueAsString(via)))
                 .asString();
+    }
+
+    /** See {@link io.sunder.harness.proxy.flow.SharedWires#exchange}. */
+    Map<String, Long> exchangeBandwidth(Map<String, Long> usedElsewhere) throws IOException {
+        return JSON.readValue(
+                http.require("POST", "wires", JSON.writeValueAsString(usedElsewhere)), new TypeReference<>() {});
     }
 
     EngineMetrics metrics() throws IOException {

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -37,8 +38,21 @@ public final class LinkMesh implements AutoCloseable {
     private final Map<String, String> serviceNames = new ConcurrentHashMap<>();
     private final Set<AppliedEffect> active = ConcurrentHashMap.newKeySet();
 
+    private final Optional<BandwidthExchange> bandwidth;
+    private final AtomicInteger injections = new AtomicInteger();
+    private volatile Function<LinkId, SocketBuffers> socketBuffers =
+            _ -> new SocketBuffers(SocketBuffers.End.tuned("both ends"), SocketBuffers.End.tuned("both ends"));
+
     private LinkMesh(Engines engines) {
         this.engines = engines;
+        this.bandwidth = engines.all().size() > 1
+                ? Optional.of(new BandwidthExchange(engines.all(), this::limitsNodes))
+                : Optional.empty();
+    }
+
+    private boolean limitsNodes() {
+        return active.stream()
+                .anyMatch(applied -> applied.effect instanceof Throttle limit && limit.per() == Throttle.Scope.NODE);
     }
 
     /** Creates a mesh with its own embedded engine, which stops when the mesh is closed. */
@@ -260,6 +274,20 @@ public final class LinkMesh implements AutoCloseable {
         return applied;
     }
 
+    /** Returns a number for a fault that differs from those of all others on this mesh. */
+    public int nextInjection() {
+        return injections.incrementAndGet();
+    }
+
+    /** Registers the socket buffers at the ends of each link. */
+    public void registerSocketBuffers(Function<LinkId, SocketBuffers> ofLink) {
+        socketBuffers = ofLink;
+    }
+
+    public SocketBuffers socketBuffers(LinkId link) {
+        return socketBuffers.apply(link);
+    }
+
     /** Registers topic ids by name, because newer Kafka frames identify a topic only by its id. */
     public void registerTopicIds(Map<String, String> idsByName) {
         topicIds.putAll(idsByName);
@@ -339,6 +367,7 @@ public final class LinkMesh implements AutoCloseable {
     public synchronized void close() {
         LinkException failure = new LinkException("the link mesh did not close cleanly");
         List.copyOf(active).forEach(applied -> healOrSuppress(applied, failure));
+        bandwidth.ifPresent(BandwidthExchange::close);
         remove(links.values(), failure);
         links.clear();
         try {

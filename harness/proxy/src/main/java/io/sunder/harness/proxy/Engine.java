@@ -4,6 +4,7 @@ import io.netty.channel.EventLoopGroup;
 import io.sunder.harness.proxy.flow.ApiException;
 import io.sunder.harness.proxy.flow.BindScope;
 import io.sunder.harness.proxy.flow.EngineMetrics;
+import io.sunder.harness.proxy.flow.SharedWires;
 import io.sunder.harness.proxy.flow.Toxic;
 import io.sunder.harness.proxy.flow.TrafficCounters;
 import io.sunder.harness.proxy.frame.FrameCapture;
@@ -25,6 +26,7 @@ final class Engine {
     private final SplittableRandom seeds;
     private final BindScope bindScope;
     private final FrameCapture capture = new FrameCapture();
+    private final SharedWires wires = new SharedWires();
     private final SortedMap<String, Proxy> proxies = new TreeMap<>();
     /** Keyed by labels. Counters outlive their proxy. */
     private final Map<Map<String, String>, TrafficCounters> counters = new ConcurrentHashMap<>();
@@ -40,6 +42,10 @@ final class Engine {
 
     FrameCapture capture() {
         return capture;
+    }
+
+    SharedWires wires() {
+        return wires;
     }
 
     EventLoopGroup loops() {

@@ -4,6 +4,7 @@ import io.sunder.harness.proxy.flow.ApiException;
 import io.sunder.harness.proxy.flow.Detour;
 import io.sunder.harness.proxy.flow.HostPort;
 import io.sunder.harness.proxy.flow.ProxiedConnection;
+import io.sunder.harness.proxy.flow.SharedWires;
 import io.sunder.harness.proxy.flow.Toxic;
 import io.sunder.harness.proxy.frame.FrameCapture;
 import java.io.IOException;
@@ -38,6 +39,11 @@ final class Proxy implements ProxiedConnection.Route {
     @Override
     public FrameCapture capture() {
         return engine.capture();
+    }
+
+    @Override
+    public SharedWires wires() {
+        return engine.wires();
     }
 
     @Override

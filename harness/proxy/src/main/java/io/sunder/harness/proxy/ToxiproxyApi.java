@@ -37,6 +37,7 @@ final class ToxiproxyApi {
             "version",
             "metrics",
             "capture",
+            "wires",
             "reset",
             "populate",
             "proxies",
@@ -139,6 +140,7 @@ final class ToxiproxyApi {
             case "POST capture" -> startCapture(body);
             case "GET capture" ->
                 new Response(200, "application/json", engine.capture().drain().toJson());
+            case "POST wires" -> exchangeBandwidth(body);
             case "POST reset" -> reset();
             case "POST populate" -> populate(body);
             default ->
@@ -181,6 +183,13 @@ final class ToxiproxyApi {
                         ApiJson.merge(FrameCapture.Selection.NOTHING, ApiJson.read(body), ""),
                         FrameCapture.Context.REMOTE);
         return Response.empty(204);
+    }
+
+    private Response exchangeBandwidth(String body) throws ApiException {
+        Map<String, Long> used = new TreeMap<>();
+        ApiJson.read(body).forEachEntry((wire, nanos) -> used.put(wire, nanos.asLong(0)));
+        return Response.json(
+                200, engine.wires().exchange(used, engine.loops().ticker().nanoTime()));
     }
 
     private Response deleteProxy(String name) throws ApiException {

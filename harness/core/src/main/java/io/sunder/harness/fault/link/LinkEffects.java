@@ -52,6 +52,12 @@ public final class LinkEffects {
                     "The time without bytes after which a connection goes silent. By default, all open ones do at once.")
             .orElse(Duration.ZERO);
 
+    private static final KeySyntax PER = key(
+                    "per",
+                    ScalarSyntax.constants(Throttle.Scope.class, "cannot share a limit"),
+                    "What shares the limit: the connections of a link, the links of a node, or nothing.")
+            .orElse(Throttle.Scope.LINK);
+
     /** The {@code effect} of a network partition. */
     static final KeySyntax PARTITION_EFFECT = key(
                     "effect",
@@ -131,18 +137,24 @@ public final class LinkEffects {
                     kind(
                                     "throttle",
                                     "limited to {kilobytes-per-second} KB/s",
-                                    "limits the bandwidth: kilobytes-per-second",
+                                    "limits the bandwidth: kilobytes-per-second, per",
                                     "{link: 2-to-1, kilobytes-per-second: 20}",
-                                    List.of(key(
-                                                    "kilobytes-per-second",
-                                                    ScalarSyntax.integer(0, MAX_BYTES),
-                                                    "The limit for each connection. With 0, the fault is a stall.")
-                                            .required()
-                                            .withSynonyms("rate", "bandwidth")),
+                                    List.of(
+                                            key(
+                                                            "kilobytes-per-second",
+                                                            ScalarSyntax.integer(0, MAX_BYTES),
+                                                            "The limit in each direction. With 0, the fault is a stall.")
+                                                    .required()
+                                                    .withSynonyms("rate", "bandwidth"),
+                                            PER),
                                     LinkEffects::throttle)
                             .withSynonyms("bandwidth"),
                     Throttle.class,
-                    throttle -> YamlMapping.of("kilobytes-per-second", throttle.kilobytesPerSecond())),
+                    throttle -> YamlMapping.of(
+                            "kilobytes-per-second",
+                            throttle.kilobytesPerSecond(),
+                            "per",
+                            YamlMapping.unless(Throttle.Scope.LINK, throttle.per()))),
             new Type<>(
                     kind(
                             "slice",
@@ -310,6 +322,6 @@ public final class LinkEffects {
     /** Toxiproxy's users stop a link with a bandwidth of 0. That toxic drops no bytes, and closes no connection. */
     private static LinkEffect throttle(Entries entries) {
         long rate = entries.number("kilobytes-per-second");
-        return rate == 0 ? new Stall() : new Throttle(rate);
+        return rate == 0 ? new Stall() : new Throttle(rate, entries.constant("per", Throttle.Scope.class));
     }
 }

@@ -15,7 +15,7 @@ import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Requirement;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.io.yaml.DurationText;
-import io.sunder.harness.io.yaml.YamlMapping;
+import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.link.AppliedEffect;
 import io.sunder.harness.link.Delay;
 import io.sunder.harness.link.Direction;
@@ -24,6 +24,7 @@ import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.link.Silence;
+import io.sunder.harness.link.Throttle;
 import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.history.TargetText;
 import io.sunder.histories.history.event.FaultEffects;
@@ -49,6 +50,7 @@ final class LinkInjection implements Injection {
     private static final PossibleEffects EFFECTS =
             PossibleEffects.of(Effect.PARTITION, Effect.CONTROLLER_PARTITION, Effect.EXIT, Effect.INJECTED_ERROR);
 
+    private final BrokerCluster cluster;
     private final LinkMesh mesh;
     private final Map<LinkId, Direction> links;
     private final LinkEffect effect;
@@ -65,6 +67,7 @@ final class LinkInjection implements Injection {
     private boolean healed;
 
     private LinkInjection(BrokerCluster cluster, LinkMesh mesh, Map<LinkId, Direction> links, LinkEffect effect) {
+        this.cluster = cluster;
         this.mesh = mesh;
         this.links = links;
         this.effect = effect;
@@ -176,18 +179,27 @@ final class LinkInjection implements Injection {
         Map<String, Object> settings = new HashMap<>(LinkEffects.settings(effect, onLinks.direction()));
         settings.put("traffic", words.traffic(effect, onLinks.direction()));
         Wording wording = fault.kind().wording();
-        if (effect instanceof Delay delay && onLinks.direction() == Direction.BOTH) {
-            settings.putAll(YamlMapping.of("round-trip", delay.latency().multipliedBy(2)));
-            wording = new Wording(wording.injected() + " each way, {round-trip} per round trip", wording.healed());
-        }
-        if (effect instanceof Silence(var idle)) {
-            wording = new Wording(
-                    idle.isZero()
-                            ? "the open " + wording.injected()
-                            : wording.injected() + " once they have been idle for " + DurationText.format(idle),
-                    wording.healed());
-        }
-        return wording.filled(List.of(), settings);
+        String injected = switch (effect) {
+            case Delay delay -> wording.injected() + roundTrip(delay, onLinks.direction()) + assumptions();
+            case Throttle limit -> wording.injected() + " per " + YamlValue.keyword(limit.per());
+            case Silence(var idle) when idle.isZero() -> "the open " + wording.injected();
+            case Silence(var idle) -> wording.injected() + " once they have been idle for " + DurationText.format(idle);
+            default -> wording.injected();
+        };
+        return new Wording(injected, wording.healed()).filled(List.of(), settings);
+    }
+
+    private static String roundTrip(Delay delay, Direction direction) {
+        return (direction == Direction.BOTH ? " each way, " + DurationText.format(delay.roundTrip(direction)) : "")
+                + " per round trip";
+    }
+
+    private String assumptions() {
+        List<String> all = links.keySet().stream()
+                .flatMap(link -> mesh.socketBuffers(link).assumptions().stream())
+                .distinct()
+                .toList();
+        return all.isEmpty() ? "" : ", assuming " + String.join(", and ", all);
     }
 
     private String nameOfEnd(String end) {
@@ -248,11 +260,22 @@ final class LinkInjection implements Injection {
 
     @Override
     public void start() {
-        links.forEach((link, direction) ->
-                mesh.ports(link).forEach(port -> applied.add(mesh.apply(port, effect, direction))));
+        int injection = mesh.nextInjection();
+        links.forEach((link, direction) -> mesh.ports(link).forEach(port -> apply(port, direction, injection)));
         if (links.values().stream().anyMatch(effect::disablesProxy) && witness().isEmpty()) {
             applied.forEach(AppliedEffect::observeConnectionAttempts);
         }
+    }
+
+    private void apply(LinkId port, Direction direction, int injection) {
+        LinkId link = port.withoutPort();
+        if (effect instanceof Delay delay) {
+            applied.add(mesh.apply(port, mesh.socketBuffers(link).window(delay.roundTrip(direction)), Direction.BOTH));
+        }
+        LinkEffect ofLink = effect instanceof Throttle limit
+                ? limit.on(new LinkId(cluster.machine(link.from()), cluster.machine(link.to())), injection)
+                : effect;
+        applied.add(mesh.apply(port, ofLink, direction));
     }
 
     @Override

@@ -27,6 +27,7 @@ import io.sunder.harness.link.trace.TraceRecorder.MetadataLog;
 import io.sunder.harness.link.trace.TraceRecorder.MetadataLog.Visibility;
 import io.sunder.harness.run.admin.Brokers;
 import io.sunder.harness.run.admin.ClusterAdmin;
+import io.sunder.harness.run.plan.BufferSettings;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.runtime.ClusterRequest;
@@ -139,6 +140,7 @@ public final class TestBed implements AutoCloseable {
         run.console().progress("starting the cluster");
         mesh.add(cluster.links());
         instanceLinks.add(run.scenario().instances());
+        registerSocketBuffers(Map.of());
         if (run.scenario().limits().traceMb() > 0) {
             trace.start(
                     mesh,
@@ -164,6 +166,16 @@ public final class TestBed implements AutoCloseable {
                 : "all " + connections + " connections between nodes verified to use them";
         int links = mesh.links().size();
         run.console().detail("cluster   " + nodes + ", " + state + "; " + links + " links, " + coverage);
+    }
+
+    /** Tells the links their socket buffers. {@code reported} is the configuration of an existing cluster's broker. */
+    void registerSocketBuffers(Map<String, String> reported) {
+        BufferSettings settings = new BufferSettings(
+                run.settings().cluster(),
+                reported,
+                run.scenario().workload(),
+                run.externalClients().isPresent());
+        mesh.registerSocketBuffers(settings::of);
     }
 
     /** Returns the metadata log, unless its format is unknown or a single combined node keeps it to itself. */

@@ -97,6 +97,9 @@ public final class WorkloadPhase {
                 .withVoterChanges(new QuorumAdmin(bed.cluster(), controllers))
                 .withInstances(bed::instances)
                 .withTopics(topics);
+        if (bed.cluster().target().existingCluster().isPresent()) {
+            bed.registerSocketBuffers(created.brokerConfiguration());
+        }
         this.firstOffsets = TopicSetup.firstOffsets(scenario, observer::servedEndOffset);
     }
 

@@ -98,6 +98,10 @@ public final class Flow {
         return protocolState;
     }
 
+    public Stream direction() {
+        return direction;
+    }
+
     public FlowTap tap() {
         return tap;
     }

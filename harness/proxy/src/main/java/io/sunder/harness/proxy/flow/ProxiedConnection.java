@@ -63,6 +63,8 @@ public final class ProxiedConnection {
         Optional<Detour> detour();
 
         FrameCapture capture();
+
+        SharedWires wires();
     }
 
     public ProxiedConnection(
@@ -76,6 +78,10 @@ public final class ProxiedConnection {
         this.counters = counters;
         this.client = client;
         this.random = random;
+    }
+
+    public Route route() {
+        return proxy;
     }
 
     /** Runs an action on this connection's event loop. */

@@ -19,6 +19,7 @@ abstract class HoldingStage extends QueueingStage {
     private final long capacityBytes;
     private final ArrayDeque<Held> queue = new ArrayDeque<>();
     private long cost;
+    private long queuedBytes;
 
     /** A queued chunk, with its arrival time and earliest departure time. */
     record Held(ByteBuf bytes, long arrivedNanos, long dueNanos) {
@@ -74,6 +75,11 @@ abstract class HoldingStage extends QueueingStage {
     private void enqueue(Held held) {
         queue.add(held);
         cost += held.cost();
+        queuedBytes += held.bytes().readableBytes();
+    }
+
+    final long queuedBytes() {
+        return queuedBytes;
     }
 
     @Override
@@ -111,6 +117,7 @@ abstract class HoldingStage extends QueueingStage {
     }
 
     private ByteBuf take(Held oldest, int bytes) {
+        queuedBytes -= bytes;
         if (bytes < oldest.bytes().readableBytes()) {
             return oldest.bytes().readRetainedSlice(bytes);
         }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * @param jitter the maximum deviation from the latency, in milliseconds
  */
 record LatencyToxic(long latency, long jitter) implements Toxic.Attributes {
-    /** The maximum bytes in flight per direction and connection, roughly a TCP window. */
+    /** Bounds the memory for each direction and connection. */
     static final long CAPACITY_BYTES = 4L << 20;
 
     @Override

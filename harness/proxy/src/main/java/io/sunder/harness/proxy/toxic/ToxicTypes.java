@@ -13,6 +13,8 @@ public final class ToxicTypes {
     public static final Map<String, Toxic.Attributes> DEFAULTS = Map.ofEntries(
             Map.entry("latency", new LatencyToxic(0, 0)),
             Map.entry("bandwidth", new BandwidthToxic(0)),
+            Map.entry("shared_bandwidth", new SharedBandwidthToxic(0, "", "")),
+            Map.entry("window", new WindowToxic(0, 65_536, 65_536)),
             Map.entry("slow_close", new SlowCloseToxic(0)),
             Map.entry("timeout", new TimeoutToxic(0)),
             Map.entry("reset_peer", new ResetPeerToxic(0)),
