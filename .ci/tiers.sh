@@ -3,7 +3,7 @@
 #
 # A missing tool is a failure, so that a skipped test is never mistaken for a passed one. SUNDER_CI_SKIP lists the tools that
 # may be missing, separated by commas: docker, podman, toxiproxy, kcat, faketime, browser, shells, clients, gradle,
-# actionlint, postgres, mkdocs.
+# actionlint, postgres, mkdocs, wire.
 skipped=()
 
 # skip TOOL: exits with a failure, unless SUNDER_CI_SKIP allows the tool to be missing.

@@ -228,7 +228,7 @@ public final class FollowerText {
             case LINK ->
                 limit.bytesPerFetch() == 0
                         ? "no records came through the link from " + leader
-                        : "the link to " + leader + " let through " + size + " of it in each round trip of " + time;
+                        : "the link to " + leader + " took " + time + " for each fetch of " + size;
             case LEADER -> leader + " took " + time + " to answer a fetch";
         };
         String gap = switch (limit.trend()) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -45,6 +46,24 @@ public final class SavedVerdict {
     /** Returns how many operations of a type, such as {@code send}, have succeeded. */
     public long succeeded(String operation) {
         return json.requiredAt("/operations/" + operation + "/ok").asLong();
+    }
+
+    /** Returns the rate at which a broker copied all its disturbed partitions. */
+    public long copiedBytesPerSecond(int broker) {
+        return disturbed(broker)
+                .mapToLong(replica -> replica.path("copied-bytes-per-second").asLong())
+                .sum();
+    }
+
+    /** Returns whether a broker has left an ISR. */
+    public boolean leftIsr(int broker) {
+        return disturbed(broker).anyMatch(replica -> !replica.path("isr-exits").isEmpty());
+    }
+
+    private Stream<JsonNode> disturbed(int broker) {
+        return json.requiredAt("/followers/disturbed")
+                .valueStream()
+                .filter(replica -> replica.required("broker").asInt() == broker);
     }
 
     /** Returns the ids of the faults that have a witness. */
