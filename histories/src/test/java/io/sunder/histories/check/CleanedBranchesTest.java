@@ -54,6 +54,30 @@ class CleanedBranchesTest extends HistoryCases {
     }
 
     @Test
+    void retentionMayHaveEmptiedTheRestoredLogAtTheOffsetOfAYoungRecord() {
+        String history = UNCLEAN + """
+                retention-ms=1000
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                @%s
+                3: send a 20 @ 0
+                2: assign-beginning a
+                2: read a 0=20
+                controller: a 2 epoch=1 isr=2
+                controller: a 1 epoch=2 isr=1
+                1: send a 11 @ 1
+                4: assign-beginning a
+                4: read a 1=11
+                @4s
+                1: send a 12 @ 2
+                """ + finalRead(3, "2=12");
+        expectOutcome(Outcome.VALID, history.formatted("2s"));
+        expectOutcome(Outcome.INVALID, history.formatted("0.5s"));
+    }
+
+    @Test
     void aRecordAboveThePointOfDivergenceIsLostAlthoughItsKeyHasALaterValue() {
         String history = UNCLEAN + """
                 cleanup-policy=compact

@@ -479,11 +479,7 @@ public final class PartitionCheck {
         if (evidence.mayHaveInvisibleOffsets()) {
             return removal;
         }
-        return removal.and(() -> rules.cleanup()
-                        .compactionOfAnother(row, detectedEvent)
-                        .or(() -> absence.hole()
-                                ? Ruling.FORBIDDEN
-                                : rules.cleanup().retention(records().offset(row), detectedEvent)))
+        return removal.and(() -> rules.cleanup().ofAnother(row, absence))
                 .or(() -> losses().ofRemoteSegment(records().invoked(row), detectedEvent));
     }
 

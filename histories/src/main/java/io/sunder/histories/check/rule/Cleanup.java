@@ -115,9 +115,16 @@ public final class Cleanup {
                         .isForbidden();
     }
 
-    /** Rules on the compaction, by an event, of another record that had a record's offset in another log. */
-    public Ruling compactionOfAnother(int row, long detectedEvent) {
-        return compaction.ofAnotherAtOffset(row, detectedEvent).asNormal();
+    /** Rules on the cleanup of another record that had a record's offset in another log, which a reader found. */
+    public Ruling ofAnother(int row, Absence absence) {
+        return !deletes
+                ? Ruling.FORBIDDEN
+                : compaction
+                        .ofAnotherAtOffset(row, absence.toEvent())
+                        .asNormal()
+                        .or(() -> absence.hole()
+                                ? Ruling.FORBIDDEN
+                                : retention(records.offsetOrClaim(row), absence.toEvent()));
     }
 
     /** Rules on a leader that no longer has an offset at the given event, whether that of a record or of a marker. */

@@ -137,7 +137,7 @@ public final class Positions {
 
     /**
      * Rules on a record that a reader skipped. The next record takes the offset of a truncated one (KIP-101), so a
-     * truncation leaves no hole in a log. The gap must have been filled with something invisible or since compacted, or
+     * truncation leaves no hole in a log. The gap must have been filled with something invisible or since cleaned, or
      * the reader must have lost its position.
      */
     public Ruling ofSkippedRecord(int row, int gap, Cleanup cleanup) {
@@ -150,9 +150,7 @@ public final class Positions {
                                 ? Ruling.FORBIDDEN
                                 : ofPolledPosition(
                                         gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap)))
-                        .or(() -> partition.contract().cleanupPolicy() == CleanupPolicy.DELETE
-                                ? Ruling.FORBIDDEN
-                                : cleanup.compactionOfAnother(row, gaps.completed(gap))))
+                        .or(() -> cleanup.ofAnother(row, Absence.inGap(partition.history(), gaps, gap))))
                 .or(() -> losses.ofRemoteSegment(partition.records().invoked(row), gaps.completed(gap)));
     }
 
