@@ -84,7 +84,7 @@ final class UnknownReasons {
                 switch (kind) {
                     case RECOVERY -> each(Kind.NOT_RECOVERED, "recovery: ", notes.recoveryProblems());
                     case STOPPED -> each(Kind.STOPPED_EARLY, "", notes.stopped());
-                    case UNTESTED -> each(Kind.STATE_NOT_REACHED, "vacuous: ", problems);
+                    case UNTESTED -> each(Kind.STATE_NOT_REACHED, "", problems);
                     case NOT_IN_EFFECT -> each(Kind.SETTING_NOT_IN_EFFECT, "", problems);
                     case NEVER_READY -> each(Kind.CLUSTER_NOT_READY, "", problems);
                     case CLIENT -> each(Kind.CLIENT_FAILED, "", problems);

@@ -20,14 +20,9 @@ public record FollowerLimitResult(int compared, Map<Integer, String> exceeded, L
      *
      * @param ofOthers the limit of the followers that have none of their own. At least one of them needs a figure
      * @param byBroker the limits of single brokers, each of which needs a figure
-     * @param uncertainMs how much of a figure may not be the cluster's doing, as when the machine was suspended
      */
     public static FollowerLimitResult of(
-            Followers followers,
-            FollowerLimit limit,
-            Optional<Long> ofOthers,
-            Map<Integer, Long> byBroker,
-            long uncertainMs) {
+            Followers followers, FollowerLimit limit, Optional<Long> ofOthers, Map<Integer, Long> byBroker) {
         Map<Integer, Long> limits = new TreeMap<>(byBroker);
         ofOthers.ifPresent(ms -> followers.brokers().stream()
                 .filter(result -> result.figure(limit).isPresent())
@@ -52,7 +47,7 @@ public record FollowerLimitResult(int compared, Map<Integer, String> exceeded, L
             }
             compared++;
             FollowerResult result = found.orElseThrow();
-            if (result.exceeds(limit, ms + uncertainMs)) {
+            if (result.exceeds(limit, ms + followers.suspendedMs())) {
                 exceeded.put(
                         result.broker(),
                         describe(result, limit) + ", although " + limit.key() + " is " + FaultImpact.time((double) ms));

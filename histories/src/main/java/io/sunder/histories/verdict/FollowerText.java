@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,7 +59,7 @@ public final class FollowerText {
         }
         for (List<FollowerResult> group : groups.subList(0, Math.min(MAX_EXPLAINED, groups.size()))) {
             FollowerResult worst = group.getFirst();
-            if (!hadNoFetch(worst) || isFlapping(worst)) {
+            if (!gotNothing(worst) || isFlapping(worst)) {
                 story(group, isFlapping(worst)).ifPresent(lines::add);
             }
         }
@@ -99,8 +100,9 @@ public final class FollowerText {
     private static boolean faredAlike(FollowerResult worse, FollowerResult other) {
         return worse.isrExits().keySet().equals(other.isrExits().keySet())
                 && isFlapping(worse) == isFlapping(other)
-                && kinds(worse).equals(kinds(other))
-                && (hadNoFetch(worse) || isClose(worse.lag(), other.lag()))
+                && (gotNothing(worse)
+                        ? gotNothing(other) || other.bottlenecks().isEmpty()
+                        : kinds(worse).equals(kinds(other)) && isClose(worse.lag(), other.lag()))
                 && isClose(worse.outOfIsr(), other.outOfIsr());
     }
 
@@ -112,9 +114,20 @@ public final class FollowerText {
         return result.bottlenecks().stream().map(Bottleneck::kind).toList();
     }
 
-    private static boolean hadNoFetch(FollowerResult result) {
-        return kinds(result).equals(List.of(Bottleneck.Kind.NO_FETCH))
-                && isOnePause(result.bottlenecks().getFirst());
+    /** Returns whether a follower's lag is mostly a time in which no records reached it, and nothing held it later. */
+    private static boolean gotNothing(FollowerResult result) {
+        List<Bottleneck> limits = result.bottlenecks();
+        Predicate<Bottleneck> isEmpty = limit -> limit.kind() == Bottleneck.Kind.NO_FETCH
+                ? isOnePause(limit)
+                : limit.kind() == Bottleneck.Kind.LINK && limit.bytesPerFetch() == 0;
+        long emptyMs = limits.stream()
+                .filter(isEmpty)
+                .mapToLong(limit -> limit.toMs() - limit.fromMs())
+                .sum();
+        return !limits.isEmpty()
+                && isEmpty.test(limits.getLast())
+                && (limits.stream().allMatch(isEmpty)
+                        || 2 * emptyMs > result.lag().atLeastMs());
     }
 
     private static boolean isOnePause(Bottleneck limit) {
@@ -149,8 +162,8 @@ public final class FollowerText {
         return List.of(
                 ids(group.stream().map(FollowerResult::broker).toList()),
                 withSize ? lag(worst) : worst.lag().describe(),
-                hadNoFetch(first)
-                        ? "no fetch"
+                gotNothing(first)
+                        ? (kinds(first).getLast() == Bottleneck.Kind.NO_FETCH ? "no fetch" : "nothing")
                         : first.copiedBytesPerSecond().stream()
                                 .mapToObj(rate -> bytes(rate) + "/s")
                                 .findAny()
@@ -183,11 +196,14 @@ public final class FollowerText {
             clauses.add("left the ISR " + exits(result));
         }
         if (!result.bottlenecks().isEmpty()) {
-            clauses.add("was behind in " + result.partition()
-                    + result.bottlenecks().stream()
-                            .map(FollowerText::describe)
-                            .collect(Collectors.joining("; then ", " ", ""))
-                    + (result.behindAtEnd() ? "; it was still behind at the end" : ""));
+            StringBuilder text = new StringBuilder("was behind in " + result.partition());
+            long endMs = -1;
+            for (Bottleneck limit : result.bottlenecks()) {
+                text.append(endMs < 0 ? " " : limit.fromMs() < endMs ? "; also at times " : "; then ")
+                        .append(describe(limit));
+                endMs = Math.max(endMs, limit.toMs());
+            }
+            clauses.add(text + (result.behindAtEnd() ? "; it was still behind at the end" : ""));
         }
         String others = group.size() == 1
                 ? ""

@@ -13,14 +13,16 @@ import java.util.TreeMap;
  * @param disturbed one result for each partition in which a follower was disturbed, by partition and id
  * @param belowMinIsr the total time for which an ISR was smaller than its minimum, for the partitions that have any
  * @param missing the evidence that the figures lack, as clauses
+ * @param suspendedMs for how long Sunder was suspended; so much of a figure may not be the cluster's doing
  */
 public record Followers(
         List<FollowerResult> brokers,
         List<FollowerResult> disturbed,
         Map<String, TimeBounds> belowMinIsr,
-        List<String> missing) {
+        List<String> missing,
+        long suspendedMs) {
     /** The result of a history that shows no follower. */
-    public static final Followers NONE = new Followers(List.of(), List.of(), Map.of(), List.of());
+    public static final Followers NONE = new Followers(List.of(), List.of(), Map.of(), List.of(), 0);
 
     public Followers {
         brokers = List.copyOf(brokers);

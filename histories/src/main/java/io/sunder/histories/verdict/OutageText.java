@@ -10,13 +10,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /** Puts outages and their causes into words, in the present tense of a timeline. */
 public final class OutageText {
 
     /** A cause that lasted for a smaller share of an outage is left out of its reason, unless it lasted longest. */
     private static final double LISTED_SHARE = 0.2;
+
+    /** So is one that lasted for a shorter time. */
+    private static final long LISTED_MS = 1_000;
 
     /** A cause that lasted for this share of an outage needs no length of its own. */
     private static final double WHOLE_SHARE = 0.9;
@@ -82,16 +84,22 @@ public final class OutageText {
     }
 
     static String reason(Outage outage) {
-        return main(outage).stream()
-                .map(part -> describe(part, part.ms() < WHOLE_SHARE * (double) outage.ms()))
-                .collect(Collectors.joining(", then "));
+        StringBuilder text = new StringBuilder();
+        double endMs = 0; // when the earlier causes would be nearly over, had they not been interrupted
+        for (Part part : main(outage)) {
+            text.append(text.isEmpty() ? "" : part.fromMs() < endMs ? ", and at times " : ", then ")
+                    .append(describe(part, part.ms() < WHOLE_SHARE * (double) outage.ms()));
+            endMs = Math.max(endMs, (double) part.fromMs() + WHOLE_SHARE * (double) part.ms());
+        }
+        return text.toString();
     }
 
     private static List<Part> main(Outage outage) {
         double longest =
                 (double) outage.causes().stream().mapToLong(Part::ms).max().orElse(0);
         return outage.causes().stream()
-                .filter(part -> part.ms() >= Math.min(longest, LISTED_SHARE * (double) outage.ms()))
+                .filter(part ->
+                        part.ms() >= Math.min(longest, Math.max(LISTED_MS, LISTED_SHARE * (double) outage.ms())))
                 .toList();
     }
 
@@ -109,7 +117,7 @@ public final class OutageText {
             case OutageCause.NotKnown _ -> "the cause is not known";
             case OutageCause.NoLeader _ -> "there is no leader";
             case OutageCause.LeaderStopped(int broker, boolean paused) ->
-                "the leader, broker " + broker + ", is " + (paused ? "paused" : "down");
+                "leader " + broker + " is " + (paused ? "paused" : "down");
             case OutageCause.BelowMinIsr(int minimum) -> "the ISR is below its minimum of " + minimum;
             case OutageCause.FollowerWait wait -> followers(wait);
             case OutageCause.OutsiderWait(int broker, long caughtUpMs, long lagTimeMs) ->
@@ -117,13 +125,13 @@ public final class OutageText {
                         + " last caught up at " + Extent.seconds(TimeUnit.MILLISECONDS.toNanos(caughtUpMs))
                         + ", and the leader counts it as caught up for " + time((double) lagTimeMs)
                         + " from then (replica.lag.time.max.ms)";
-            case OutageCause.Unreachable(int broker) -> "the client cannot reach the leader, broker " + broker;
+            case OutageCause.Unreachable(int broker) -> "the client cannot reach leader " + broker;
             case OutageCause.WrongLeader(int asked, int leader) ->
                 "broker " + leader + " leads, but the client last asked broker " + asked;
             case OutageCause.ErrorResponse(int broker, String error, boolean injected) ->
                 (injected ? "a fault answers for broker " + broker : "broker " + broker + " answers") + " with "
                         + error;
-            case OutageCause.NoAnswer(int broker) -> "the leader, broker " + broker + ", does not answer";
+            case OutageCause.NoAnswer(int broker) -> "leader " + broker + " does not answer";
             case OutageCause.OtherPartition(String partition, OutageCause other) ->
                 "the requests queue behind one for " + partition + ", where " + describe(other);
             case OutageCause.CoordinatorWait(int broker) -> "the client waits for its coordinator, broker " + broker;

@@ -113,7 +113,7 @@ class UpIT {
             Ended ended = up.await(LIMIT);
             assertEquals(ExitCode.UNKNOWN, ended.exitCode(), ended.output());
             assertThat(ended.output().replaceAll("\\s+", " "))
-                    .containsOnlyOnce("vacuous")
+                    .doesNotContain("vacuous")
                     .contains("leader(mine-1)' was not carried out");
             assertEquals(ExitCode.USAGE, fault("status"));
         }

@@ -153,7 +153,7 @@ public final class HistoryAssert {
         Map<Integer, Long> byBroker = new HashMap<>();
         IntStream.of(brokers).forEach(id -> byBroker.put(id, time.toMillis()));
         Optional<Long> ofAll = byBroker.isEmpty() ? Optional.of(time.toMillis()) : Optional.empty();
-        FollowerLimitResult result = FollowerLimitResult.of(verdict().followers(), limit, ofAll, byBroker, 0);
+        FollowerLimitResult result = FollowerLimitResult.of(verdict().followers(), limit, ofAll, byBroker);
         List<Criterion> criteria = new ArrayList<>(List.of(new Criterion.Check(
                 String.join("; ", result.exceeded().values()),
                 result.compared(),

@@ -117,7 +117,7 @@ record ReplicationChange(long nanos, Type type, List<Integer> brokers, List<Stri
                     unclean ? Type.ELECTED_OUTSIDE_ISR : Type.ELECTED,
                     List.of(after.leader()),
                     name,
-                    (eligible ? " as an eligible leader replica" : "") + offset));
+                    (eligible ? " from the ELR" : "") + offset));
         }
         List<Integer> joined = without(without(after.isr(), before.isr()), List.of(after.leader()));
         if (!joined.isEmpty()) {

@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -94,15 +93,8 @@ public final class FollowerCheck {
                         report, limit.key() + " could not be measured: the name " + node + " was bound to no broker");
             }
         });
-        long suspendedNanos = history.faults().notes().harnessPauses().stream()
-                .mapToLong(pause -> pause.to() - pause.from())
-                .sum();
-        FollowerLimitResult result = FollowerLimitResult.of(
-                followers,
-                limit,
-                Optional.ofNullable(byNode.get(FollowerLimit.ALL)),
-                byBroker,
-                TimeUnit.NANOSECONDS.toMillis(suspendedNanos));
+        FollowerLimitResult result =
+                FollowerLimitResult.of(followers, limit, Optional.ofNullable(byNode.get(FollowerLimit.ALL)), byBroker);
         report.compared(Guarantee.AVAILABILITY, result.compared(), "follower", "%s within " + limit.key());
         result.unmeasured().forEach(reason -> unmeasured(report, reason));
         AnomalyKind kind = switch (limit) {

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -286,7 +287,10 @@ public final class FollowerTracker implements Consumer<TraceEntry> {
                         .toList(),
                 all.stream().filter(result -> result.disturbedPartitions() > 0).toList(),
                 belowMinIsr,
-                missing());
+                missing(),
+                TimeUnit.NANOSECONDS.toMillis(history.faults().notes().harnessPauses().stream()
+                        .mapToLong(pause -> pause.to() - pause.from())
+                        .sum()));
     }
 
     private List<String> missing() {

@@ -67,6 +67,23 @@ class FollowerFiguresTest {
     }
 
     @Test
+    void followersThatGetNoRecordsShareARowAndNeedNoSentence() {
+        run.write(1000);
+        TraceMessage request = trace.fetch(2, 1, 0, 0, -1);
+        trace.next(Handling.DROPPED).fetched(request, 0, batch(0, 0, 0));
+        trace.at(6000, 0);
+        run.copy(2, 0, 1);
+        run.copy(3, 0, 1);
+        assertThat(run.follower(2).bottlenecks()).map(Bottleneck::kind).containsExactly(Kind.LINK);
+        assertThat(onlyBottleneck().kind()).isEqualTo(Kind.NO_FETCH);
+        assertThat(FollowerText.brief(run.verdict().followers()))
+                .hasSize(2)
+                .last()
+                .asString()
+                .startsWith("2,3");
+    }
+
+    @Test
     void aFollowerOfAnIdlePartitionDoesNotLagAndGetsNoRow() {
         run.write(1000, 2, 3);
         assertAbout(run.follower(3).lag(), 0);

@@ -109,6 +109,7 @@ class FollowerLimitsTest {
     void anExcessThatASuspensionMayExplainIsNoViolation() {
         run.limits = "max-follower-lag-ms={'all':4000}";
         run.events += "nemesis: harness h note 2s to 4s\n";
+        assertThat(run.verdict().followers().suspendedMs()).isEqualTo(2_000);
         assertThat(run.verdict().violations()).isEmpty();
         assertThat(unknown()).contains(UnknownReason.Kind.LIMIT_NOT_MEASURED);
     }

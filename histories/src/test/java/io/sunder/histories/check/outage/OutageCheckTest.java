@@ -448,6 +448,21 @@ class OutageCheckTest {
         List<OutageText.Group> groups = OutageText.grouped(outages);
 
         assertThat(groups).map(group -> group.outages().size()).containsExactly(450, 450, 50, 50);
-        assertThat(groups.getFirst().describe()).contains("450 partitions", "broker 1");
+        assertThat(groups.getFirst().describe()).contains("450 partitions", "leader 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2000 | 2000 | there is no leader (2.0 s), then leader 1 does not answer (2.0 s)
+             500 | 2000 | there is no leader (2.0 s), and at times leader 1 does not answer (2.0 s)
+            2000 |  900 | there is no leader (2.0 s)
+            """)
+    void aReasonHasTheLongCausesAndSaysWhetherTheyAlternate(long secondFromMs, long secondMs, String reason) {
+        List<Outage.Part> parts = List.of(
+                new Outage.Part(new OutageCause.NoLeader(), 0, 2_000, 0),
+                new Outage.Part(new OutageCause.NoAnswer(1), secondFromMs, secondMs, 0));
+
+        assertThat(new Outage(Outage.Kind.WRITES, "a-0", 0, 4_000, 4_000, OptionalLong.empty(), parts).reason())
+                .isEqualTo(reason);
     }
 }
