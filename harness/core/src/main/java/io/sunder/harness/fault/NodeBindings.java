@@ -43,6 +43,11 @@ public final class NodeBindings {
         return nodesByName.getOrDefault(name.name(), List.of());
     }
 
+    /** Returns the nodes of the names that have been bound. */
+    public synchronized Map<String, List<Integer>> bound() {
+        return Map.copyOf(nodesByName);
+    }
+
     private Optional<List<Integer>> choose(Selector role, Roles roles) {
         Predicate<List<Integer>> isFree =
                 ids -> !ids.isEmpty() && nodesByName.values().stream().allMatch(own -> Collections.disjoint(own, ids));

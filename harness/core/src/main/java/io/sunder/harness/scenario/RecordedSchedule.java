@@ -24,6 +24,9 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
     /** The key under which a scenario with steps keeps its planned {@code faults} and limits. */
     public static final String STEPS = "planned-steps";
 
+    /** The key under which the names that a limit uses have the ids of their nodes. The concrete form reads it. */
+    public static final String BOUND_NODES = "bound-nodes";
+
     /** The keys of a scenario that are kept under {@link #STEPS}. */
     static final List<String> STEP_KEYS = List.of("faults", "time-limit", "after-last-heal");
 

@@ -106,7 +106,7 @@ public final class ScenarioFile {
     static Scenario scenario(YamlValue root, boolean asPlanned, Optional<ScenarioDocument> document) {
         ParseErrors errors = new ParseErrors();
         Entries written = ScenarioSyntax.FILE.entries(root);
-        Entries file = asPlanned ? withPlannedSteps(written) : written;
+        Entries file = asPlanned ? withPlannedSteps(written) : withBoundNodes(written);
         file.unchecked("workload").ifPresent(WorkloadParser::requireInstalled);
         var name = errors.read(
                 () -> file.find("name").map(ScenarioFile::name).orElseGet(() -> defaultName(root.source())));
@@ -160,6 +160,13 @@ public final class ScenarioFile {
                 nemesis.orElseThrow(),
                 expect.orElseThrow(),
                 document);
+    }
+
+    /** The recorded faults name their nodes by id, so a limit's names must stand for the same nodes. */
+    private static Entries withBoundNodes(Entries file) {
+        Map<String, YamlValue> entries = new HashMap<>(file.byKey());
+        file.unchecked(RecordedSchedule.BOUND_NODES).ifPresent(bound -> entries.put("nodes", bound));
+        return new Entries(file.owner(), file.syntax(), entries);
     }
 
     /** The planned steps of a recorded schedule replace its faults and its time limit. */

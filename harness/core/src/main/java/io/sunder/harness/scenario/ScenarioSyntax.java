@@ -200,6 +200,7 @@ public final class ScenarioSyntax {
             // These occur only in a run's schedule.yaml.
             KeySyntax.internal("run", DictionarySyntax.of(ScalarSyntax.TEXT)),
             KeySyntax.internal(RecordedSchedule.STEPS, Syntax.ANY),
+            KeySyntax.internal(RecordedSchedule.BOUND_NODES, Syntax.ANY),
             KeySyntax.internal("not-injected", Syntax.ANY));
 
     private ScenarioSyntax() {}

@@ -186,8 +186,9 @@ final class LinkInjection implements Injection {
             case Silence(var idle) -> wording.injected() + " once they have been idle for " + DurationText.format(idle);
             default -> wording.injected();
         };
-        Optional<String> healed = effect instanceof Delay ? Optional.of("the delay on {traffic} ends") : wording.healed();
-return new Wording(injected, healed).filled(List.of(), settings);
+        Optional<String> healed =
+                effect instanceof Delay ? Optional.of("the delay on {traffic} ends") : wording.healed();
+        return new Wording(injected, healed).filled(List.of(), settings);
     }
 
     private static String roundTrip(Delay delay, Direction direction) {

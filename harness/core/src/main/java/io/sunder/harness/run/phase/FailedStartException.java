@@ -21,6 +21,7 @@ import io.sunder.histories.history.event.NodeEvent;
 import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -66,6 +67,6 @@ public final class FailedStartException extends ClusterException {
                 directory,
                 settings.runtime(),
                 new ScheduleFile(settings, partition -> List.of())
-                        .text(faults.injected(), scenario.limits().time()));
+                        .text(faults.injected(), scenario.limits().time(), Map.of()));
     }
 }

@@ -60,6 +60,7 @@ public final class WorkloadPhase {
     private final RunListener listener;
     private final ChangingTopics topics;
     private final ObservedRoles roles;
+    private final NodeBindings bindings;
     private final ScheduleFile schedule;
     private final ScheduleClock time;
     private final FaultContext faults;
@@ -84,7 +85,7 @@ public final class WorkloadPhase {
         this.journal = journal;
         this.listener = listener;
         this.topics = new ChangingTopics(scenario, admin);
-        NodeBindings bindings = new NodeBindings(
+        this.bindings = new NodeBindings(
                 scenario.schedule().nodes(),
                 run.clock().random(scenario.seed(), "nodes".hashCode()),
                 journal.faultLog()::note);
@@ -299,6 +300,7 @@ public final class WorkloadPhase {
     private void saveSchedule(FaultScheduler nemesis, Duration length) {
         List<InjectedFault> injected = new ArrayList<>(bed.startFaults().injected());
         injected.addAll(nemesis.injected());
-        Seal.writeSchedule(run.directory(), run.settings().runtime(), schedule.text(injected, length));
+        Seal.writeSchedule(
+                run.directory(), run.settings().runtime(), schedule.text(injected, length, bindings.bound()));
     }
 }

@@ -1,6 +1,7 @@
 package io.sunder.harness.run.plan;
 
 import io.sunder.harness.error.RunException;
+import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.FaultSpec;
@@ -59,8 +60,8 @@ public final class ScheduleFile {
         return placed.size() == topic.partitions() ? topic.withReplicas(placed) : topic;
     }
 
-    /** Returns the YAML text. {@code length} is the time limit that a replay needs. */
-    public String text(List<InjectedFault> injected, Duration length) {
+    /** Returns the YAML text. {@code length} is the time limit that a replay needs; {@code bound} has the names. */
+    public String text(List<InjectedFault> injected, Duration length, Map<String, List<Integer>> bound) {
         boolean hasSteps = planned.schedule().hasSteps();
         List<FaultSpec> withManual = new ArrayList<>(planned.faults());
         Map<String, FaultSpec> specsById =
@@ -81,11 +82,18 @@ public final class ScheduleFile {
         Map<String, Object> file = ScenarioWriter.entries(ScenarioSecrets.masked(planned));
         file.remove("nemesis");
         file.putAll(YamlMapping.of(
-                "target", planned.target().toString(),
-                "time-limit", length,
-                "faults", faults,
-                "not-injected", YamlMapping.unless(List.of(), notInjected),
-                "run", runEntries));
+                "target",
+                planned.target().toString(),
+                "time-limit",
+                length,
+                "faults",
+                faults,
+                "not-injected",
+                YamlMapping.unless(List.of(), notInjected),
+                RecordedSchedule.BOUND_NODES,
+                boundNodes(bound),
+                "run",
+                runEntries));
         if (hasSteps) {
             // The recorded faults do not include the final waits, so the time limit must end their workload.
             file.remove("after-last-heal");
@@ -93,6 +101,18 @@ public final class ScheduleFile {
         }
         // A replay draws names of its own.
         return planned.workload().names().removeFrom(ScenarioWriter.yaml(file));
+    }
+
+    /** Returns the scenario's {@code nodes} with ids in place of roles, if a limit refers to any of them. */
+    private Optional<Map<String, Object>> boundNodes(Map<String, List<Integer>> bound) {
+        List<NamedSelector> names = planned.schedule().nodes();
+        Map<String, Object> nodes = new LinkedHashMap<>();
+        names.forEach(name -> nodes.put(
+                name.name(),
+                bound.containsKey(name.name())
+                        ? bound.get(name.name())
+                        : name.role().yaml()));
+        return names.stream().anyMatch(planned.limits()::refersTo) ? Optional.of(nodes) : Optional.empty();
     }
 
     /** Returns the planned steps with these faults, and the keys that end their workload. */

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +74,8 @@ class FailedStartTest {
                 Optional.of("refused"),
                 Optional.empty());
 
-        String schedule = new ScheduleFile(settings, key -> List.of()).text(List.of(injected), Duration.ofSeconds(9));
+        String schedule =
+                new ScheduleFile(settings, key -> List.of()).text(List.of(injected), Duration.ofSeconds(9), Map.of());
 
         assertEquals(List.of(planned), ScenarioFile.parse("s", schedule).faults());
     }

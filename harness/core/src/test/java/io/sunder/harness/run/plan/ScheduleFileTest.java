@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -63,7 +64,8 @@ class ScheduleFileTest {
 
     private static RecordedSchedule written(LinkEngine engine, List<InjectedFault> injected, Duration length) {
         return RecordedSchedule.read(
-                "schedule.yaml", new ScheduleFile(settings(engine), key -> List.of(2, 3, 1)).text(injected, length));
+                "schedule.yaml",
+                new ScheduleFile(settings(engine), key -> List.of(2, 3, 1)).text(injected, length, Map.of()));
     }
 
     @Test
@@ -100,6 +102,28 @@ class ScheduleFileTest {
                         at("f2", 5_010, 6_100, new KillFault(new Selector.ById(2)), false),
                         at("f4", 19_999, 100, pause(1), true)),
                 concrete.faults());
+    }
+
+    @Test
+    void aLimitStaysWithTheNodeThatTheRecordedFaultHit() {
+        Scenario limited = ScenarioFile.parse("s", """
+                nodes: {slow: follower(orders-0)}
+                topics: [{name: orders}]
+                max-follower-lag: {slow: 1s}
+                faults: [{id: f1, at: 5s, pause: slow, for: 2s}]
+                """);
+        RunSettings settings =
+                new RunSettings(limited, Path.of("store"), new LinkEngine.Embedded(), Duration.ofSeconds(33));
+
+        RecordedSchedule schedule = RecordedSchedule.read(
+                "schedule.yaml",
+                new ScheduleFile(settings, _ -> List.of(1, 2, 3))
+                        .text(STRUCK.subList(0, 1), limited.limits().time(), Map.of("slow", List.of(3))));
+
+        assertEquals(
+                List.of(3),
+                schedule.concrete().schedule().nodes().getFirst().role().ids());
+        assertEquals(limited.schedule().nodes(), schedule.planned().schedule().nodes());
     }
 
     @Test

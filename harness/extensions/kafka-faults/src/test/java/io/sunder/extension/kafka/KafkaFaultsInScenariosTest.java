@@ -76,7 +76,8 @@ class KafkaFaultsInScenariosTest {
                                 Optional.of(Duration.ofSeconds(2)),
                                 Optional.empty(),
                                 Optional.empty())),
-                        Duration.ofSeconds(9));
+                        Duration.ofSeconds(9),
+                        Map.of());
 
         assertFalse(text.contains("hunter2"), text);
         assertEquals(4, text.split("\\[hidden]", -1).length - 1, text);

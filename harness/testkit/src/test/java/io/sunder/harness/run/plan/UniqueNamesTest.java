@@ -16,6 +16,7 @@ import io.sunder.workloads.client.RunNames;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,7 +108,7 @@ class UniqueNamesTest {
     @Test
     void aReplayDrawsOtherNames() {
         String text = new ScheduleFile(settings(named("workload: {name: txn}")), _ -> List.of())
-                .text(List.of(), Duration.ofSeconds(5));
+                .text(List.of(), Duration.ofSeconds(5), Map.of());
         assertThat(text).doesNotContain(PREFIX);
         assertThat(RecordedSchedule.read("schedule.yaml", text).planned().topics())
                 .singleElement()

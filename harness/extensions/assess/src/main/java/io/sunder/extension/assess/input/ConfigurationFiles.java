@@ -13,6 +13,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioSecrets;
+import io.sunder.histories.history.FollowerLimit;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -125,6 +126,9 @@ public final class ConfigurationFiles {
         for (String key : List.of("require", "contract", "nodes", "faults", "nemesis", "expect")) {
             kept = kept.without(key);
         }
+        for (FollowerLimit limit : FollowerLimit.values()) {
+            kept = kept.without(limit.key());
+        }
         Scenario scenario = kept.compile();
         List<Privilege> privileges = Privileges.of((target.isPresent() ? kept.withTarget("kafka") : kept).compile());
         if (!privileges.isEmpty() || !ScenarioSecrets.masked(scenario).equals(scenario)) {
@@ -135,7 +139,9 @@ public final class ConfigurationFiles {
         }
         Notes notes = new Notes();
         if (!scenario.equals(written)) {
-            notes.ignored("faults, require, contract, expect", "the scenario gives only the configuration");
+            notes.ignored(
+                    "faults, require, contract, expect, limits on followers",
+                    "the scenario gives only the configuration");
         }
         Map<String, DeclaredSetting> ofNodes = declared(scenario.cluster().properties(), file);
         scenario.topics().forEach(topic -> ShortRetention.note(declared(topic.config(), file), ofNodes, notes));

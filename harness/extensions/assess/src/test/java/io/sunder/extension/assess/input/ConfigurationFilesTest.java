@@ -204,6 +204,16 @@ class ConfigurationFilesTest extends InputFixture {
     }
 
     @Test
+    void theLimitsOnFollowersGoWithTheFaultsOfAScenario() throws IOException {
+        add("a.yaml", "name: a\ntopics: [{name: t}]\nnodes: {slow: follower(t-0)}\nmax-out-of-isr: {slow: 0s}");
+
+        Configuration read = ConfigurationFiles.read(files, Optional.empty());
+
+        assertThat(read.scenario().limits().followers()).isEmpty();
+        assertThat(read.notes()).anyMatch(note -> note.text().contains("limits on followers"));
+    }
+
+    @Test
     void aScenarioHasTheZonesOfItsRacks() throws IOException {
         add("a.yaml", "name: a\nbrokers: 2\ncontrollers: 3\nracks: [a, b]\ntopics: [{name: t, replication-factor: 2}]");
 
