@@ -5,11 +5,13 @@ import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.SendWindows;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.RunNotes;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.event.FaultEvent;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -22,7 +24,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Collects the reasons why a history cannot be valid even without a violation; see {@link UnknownReason.Kind}.
@@ -32,6 +36,9 @@ import java.util.OptionalLong;
  */
 final class UnknownReasons {
     private static final int MAX_LISTED = 5;
+
+    /** A busy machine can prolong a fault by seconds. Beyond this, and beyond its own duration, it is another fault. */
+    private static final long MAX_OVERRUN_MS = 10_000;
 
     private final HistoryIndex history;
     private final List<UnknownReason> reasons = new ArrayList<>();
@@ -210,12 +217,33 @@ final class UnknownReasons {
             if (fault.endIndex().isEmpty()) {
                 add(Kind.FAULT_NOT_HEALED, name + " was never healed");
             }
+            history.faults()
+                    .overrun(fault)
+                    .filter(overrun -> isExcessive(overrun, fault))
+                    .ifPresent(overrun -> add(
+                            Kind.FAULT_FAILED,
+                            String.format(
+                                    Locale.ROOT,
+                                    "%s lasted %.1f s instead of %.1f s, so it is not the fault that was asked for",
+                                    name,
+                                    overrun.lastedMs() / 1e3,
+                                    overrun.askedMs() / 1e3)));
             Kind failure = history.faults().healFailedInCluster(fault) ? Kind.NOT_RECOVERED : Kind.FAULT_FAILED;
             fault.problem()
                     .filter(problem -> !ClusterHealth.explainsFailedHeal(history, fault))
                     .ifPresent(problem -> add(failure, name + " failed: " + problem));
         }
         history.faults().unmatchedEndErrors().forEach(problem -> add(Kind.FAULT_FAILED, "fault " + problem));
+    }
+
+    /** The time in which the harness was suspended does not count. */
+    private boolean isExcessive(FaultEvent.Overrun overrun, RecordedFault fault) {
+        long pausedNanos = SendWindows.pausedNanos(
+                fault.beginTime(),
+                fault.endTime().orElseThrow(),
+                history.faults().notes().harnessPauses());
+        long extraMs = overrun.lastedMs() - overrun.askedMs() - TimeUnit.NANOSECONDS.toMillis(pausedNanos);
+        return extraMs > Math.max(MAX_OVERRUN_MS, overrun.askedMs());
     }
 
     /**

@@ -217,7 +217,7 @@ final class MessageSelector {
     }
 
     private static String name(String side, TraceMessage message) {
-        return side.equals(TraceMessage.CLIENT) && !message.clientId().isEmpty()
+        return TraceMessage.isSharedByClients(side) && !message.clientId().isEmpty()
                 ? ClientNames.ofClientId(message.clientId())
                 : side;
     }

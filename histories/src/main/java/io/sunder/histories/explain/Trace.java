@@ -59,7 +59,8 @@ final class Trace implements HistoryVisitor {
         this.usualAcks = history.contracts(subject.partitionName()).weakest().acks();
         this.finalRead = history.finalRead(subject.partition());
         this.polls = new PollTrace(subject, this::describeValue, clients, finalRead);
-        this.positions = new PositionTracker(new Consumers(), history.partitionIds(), history.faults(), polls);
+        this.positions = new PositionTracker(
+                new Consumers(), history.partitionIds(), history.faults(), history.clients(), polls);
         history.header().ifPresent(positions::header);
         long[] offsets = subject.sortedOffsets();
         this.highestOffset = offsets.length == 0 ? Event.UNKNOWN_OFFSET : offsets[offsets.length - 1];

@@ -12,8 +12,8 @@ public final class LinkNames {
     public static final String TO = "-to-";
 
     /** The target is a node id or the name of a service. A partition such as {@code 1-to-1-0} does not match. */
-    private static final Pattern PRINTED =
-            Pattern.compile("(client|(?:instance-)?\\d+)" + TO + "(\\d+|[a-z][a-z0-9_]*)");
+    private static final Pattern PRINTED = Pattern.compile(
+            "(client(?:-" + ClientGroupNames.NAME + ")?|(?:instance-)?\\d+)" + TO + "(\\d+|[a-z][a-z0-9_]*)");
 
     private LinkNames() {}
 

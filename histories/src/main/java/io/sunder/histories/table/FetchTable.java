@@ -77,7 +77,7 @@ public final class FetchTable {
         FetchApi.Request fetch = (FetchApi.Request) request.body();
         Position position = fetch.positions().find(result.partition()).orElse(NO_POSITION);
         List<TracedBatch> batches = result.batches();
-        boolean named = request.from().equals(TraceMessage.CLIENT)
+        boolean named = TraceMessage.isSharedByClients(request.from())
                 && !request.clientId().isEmpty();
         // Controllers fetch the metadata log too.
         String role = result.partition().startsWith("__cluster_metadata-") ? "node " : "broker ";

@@ -1,6 +1,7 @@
 package io.sunder.histories.trace;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.sunder.histories.history.ClientGroupNames;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.StrictJson;
 import java.util.List;
@@ -9,8 +10,9 @@ import java.util.Set;
 /**
  * A request or a response, recorded when the link has received all of it and before the link forwards its last byte.
  *
- * @param from the sender: a node id, {@value #CLIENT}, or an application's instance such as {@code instance-2}
- * @param to the receiver: a node id, {@value #CLIENT}, or an application's instance such as {@code instance-2}
+ * @param from the sender: a node id, {@value #CLIENT}, a client group such as {@code client-east}, or an application's
+ *     instance such as {@code instance-2}
+ * @param to the receiver, which is named like the sender
  * @param connection identifies the TCP connection within the trace; on one link, a later connection has a higher number
  * @param clientId the client id in the header of the request, also for its response
  * @param version the API version
@@ -39,7 +41,7 @@ public record TraceMessage(
         @StrictJson.OmittedIfEmpty List<String> injected)
         implements TraceEntry {
     /** The name of all clients other than instances, as sender or receiver. The client id distinguishes them. */
-    public static final String CLIENT = "client";
+    public static final String CLIENT = ClientGroupNames.UNGROUPED;
 
     /** What the link did with a message when it arrived. */
     public enum Handling {
@@ -170,7 +172,12 @@ public record TraceMessage(
 
     /** Returns whether a sender or receiver is a client. The instances of an application are clients. */
     public static boolean isClient(String name) {
-        return name.equals(CLIENT) || InstanceNames.number(name).isPresent();
+        return isSharedByClients(name) || InstanceNames.number(name).isPresent();
+    }
+
+    /** Returns whether a sender or receiver is {@value #CLIENT} or a client group, which many clients share. */
+    public static boolean isSharedByClients(String name) {
+        return name.equals(CLIENT) || ClientGroupNames.ofEnd(name).isPresent();
     }
 
     /** Returns the id of the node with this name as a sender or receiver, or -1 for a client. */

@@ -132,7 +132,7 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         LIMIT_NOT_MEASURED(Category.MISSING_EVIDENCE, AVAILABILITY),
         /** The history does not record the heal of a fault. */
         FAULT_NOT_HEALED(Category.HARNESS),
-        /** Injecting or healing a fault failed. */
+        /** Injecting or healing a fault failed, or took so long that the fault lasted much longer than asked. */
         FAULT_FAILED(Category.HARNESS),
         /** A client of the workload or an external client program failed, or its output was invalid. */
         CLIENT_FAILED(Category.HARNESS, Guarantee.values()),

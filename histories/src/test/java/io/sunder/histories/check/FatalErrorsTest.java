@@ -95,6 +95,20 @@ class FatalErrorsTest extends HistoryCases {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "client-east>1, sunder-producer-1@east, 0",
+        "client-east>1, sunder-producer-1@west, 1",
+        "client-east>1, sunder-producer-1, 1",
+        "client>1, sunder-producer-1@east, 1",
+        "client>1, me@example.org, 0"
+    })
+    void aFalseResponseExcusesOnlyItsClientGroup(String link, String client, int violations) {
+        String error = error(client, "transactions", "send", "IllegalState").replace("{", "{\"created\":0,");
+
+        expectViolations(violations, AnomalyKind.FATAL_ERROR, RUN + healedError(link) + error);
+    }
+
+    @ParameterizedTest
     @CsvSource({"c, 0", "d, 1"})
     void aClientIsAtLeastAsOldAsItsFirstInvocation(String clientId, long violations, @TempDir Path directory)
             throws IOException {

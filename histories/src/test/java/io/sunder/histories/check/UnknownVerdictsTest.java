@@ -26,6 +26,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which histories have an unknown verdict, and for which reasons. */
 class UnknownVerdictsTest extends HistoryCases {
@@ -63,6 +65,36 @@ class UnknownVerdictsTest extends HistoryCases {
         Files.writeString(
                 file, Files.readString(file).replace("\"error\":", "\"error-source\":\"cluster\",\"error\":"));
         assertEquals(Kind.NOT_RECOVERED, failureOfTheFault(file));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3000, 93000, '', 11, UNKNOWN",
+        "3000, 12000, '', 11, VALID",
+        "50000, 93000, '', 11, VALID",
+        "3000, 93000, 3s to 90s, 11, VALID",
+        "3000, 93000, 3s to 6s, 11, UNKNOWN",
+        "3000, 93000, '', 12, INVALID"
+    })
+    void aFaultThatLastedMuchLongerThanAskedCannotPass(
+            long askedMs, long lastedMs, String pause, int read, Verdict.Outcome expected, @TempDir Path store)
+            throws IOException {
+        Path file = HistoryText.write(
+                store, """
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                nemesis: stall f1 begin 2>1
+                nemesis: stall f1 witness held
+                @93s
+                %s
+                nemesis: stall f1 end 2>1
+                2: read a 0=10 1=%d
+                """.formatted(pause.isEmpty() ? "" : "nemesis: harness h note " + pause, read));
+        String overrun = "\"overrun\":{\"asked-ms\":%d,\"lasted-ms\":%d},".formatted(askedMs, lastedMs);
+        Files.writeString(file, Files.readString(file).replace("\"phase\":\"end\"", overrun + "\"phase\":\"end\""));
+
+        Verdict verdict = HistoryCheck.check(file);
+        assertEquals(expected, verdict.outcome(), verdict.unknown()::toString);
     }
 
     private static Kind failureOfTheFault(Path history) {

@@ -1,11 +1,13 @@
 package io.sunder.workloads.client;
 
+import io.sunder.histories.history.ClientGroupNames;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.write.HistoryRecorder.ProducerInfo;
 import io.sunder.workloads.client.ClientErrors.Attempts;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -86,7 +88,9 @@ public final class RecordedClients {
     private final Map<String, String> consumerProperties;
     private final RunNames names;
     private final Recording recording;
-    private final AtomicInteger nextClient = new AtomicInteger(1);
+    private final AtomicInteger nextClient;
+    private final Map<String, String> groupServers;
+    private final String idSuffix;
 
     /**
      * Creates the factory without opening a client.
@@ -109,6 +113,33 @@ public final class RecordedClients {
         this.consumerProperties = Map.copyOf(consumerProperties);
         this.names = names;
         this.recording = recording;
+        this.nextClient = new AtomicInteger(1);
+        this.groupServers = Map.of();
+        this.idSuffix = "";
+    }
+
+    private RecordedClients(
+            RecordedClients shared, Map<String, String> groupServers, String bootstrapServers, String idSuffix) {
+        this.kafka = shared.kafka;
+        this.bootstrapServers = bootstrapServers;
+        this.producerProperties = shared.producerProperties;
+        this.consumerProperties = shared.consumerProperties;
+        this.names = shared.names;
+        this.recording = shared.recording;
+        this.nextClient = shared.nextClient;
+        this.groupServers = Map.copyOf(groupServers);
+        this.idSuffix = idSuffix;
+    }
+
+    /** Returns a view that knows the bootstrap servers of each client group. */
+    public RecordedClients withGroups(Map<String, String> servers) {
+        return new RecordedClients(this, servers, bootstrapServers, idSuffix);
+    }
+
+    /** Returns a view that opens the clients of a group. */
+    public RecordedClients inGroup(String group) {
+        String servers = Objects.requireNonNull(groupServers.get(group), group);
+        return new RecordedClients(this, groupServers, servers, ClientGroupNames.idSuffix(group));
     }
 
     /**
@@ -228,6 +259,6 @@ public final class RecordedClients {
     }
 
     private String id(ClientRole role) {
-        return role.idPrefix() + nextClient.getAndIncrement();
+        return role.idPrefix() + nextClient.getAndIncrement() + idSuffix;
     }
 }

@@ -74,15 +74,17 @@ public final class RunningWorkload implements AutoCloseable {
      * @param brokers the brokers whose local logs are read during the run and in full at the end
      * @param firstOffsets the end offset of each partition before the run
      * @param compactedTopics the topics that are compacted at some time in the run, and so reject records without a key
+     * @param clientGroups the bootstrap servers of each client group
      */
     public record ClusterAddresses(
             String bootstrapServers,
             List<TopicPartition> partitions,
             List<BrokerAddress> brokers,
             Map<String, Long> firstOffsets,
-            Set<String> compactedTopics) {
-        public ClusterAddresses from(Map<String, Long> offsets) {
-            return new ClusterAddresses(bootstrapServers, partitions, brokers, offsets, compactedTopics);
+            Set<String> compactedTopics,
+            Map<String, String> clientGroups) {
+        public ClusterAddresses from(Map<String, Long> offsets, Map<String, String> groups) {
+            return new ClusterAddresses(bootstrapServers, partitions, brokers, offsets, compactedTopics, groups);
         }
 
         public ClusterAddresses {
@@ -119,12 +121,13 @@ public final class RunningWorkload implements AutoCloseable {
                 .following(current);
         this.recording = new Recording(history, records);
         this.clients = new RecordedClients(
-                kafka,
-                cluster.bootstrapServers(),
-                settings.get(Workload.PRODUCER),
-                settings.consumerOverrides(),
-                settings.names(),
-                recording);
+                        kafka,
+                        cluster.bootstrapServers(),
+                        settings.get(Workload.PRODUCER),
+                        settings.consumerOverrides(),
+                        settings.names(),
+                        recording)
+                .withGroups(cluster.clientGroups());
         this.leaderEndOffsets = new LeaderEndOffsets(
                 cluster.brokers().stream().map(BrokerAddress::address).toList(), clients.isolation());
         this.pacer = new Pacer(settings.get(Workload.RATE), settings.isOpenLoop(), clock);
@@ -146,7 +149,7 @@ public final class RunningWorkload implements AutoCloseable {
         WorkloadSettings settings = run.settings();
         Workload workload = settings.kind();
         for (int i = 0; i < settings.get(Workload.PRODUCERS); i++) {
-            senders.add(new LogWorkload.ProducerWorker(run, i));
+            senders.add(new LogWorkload.ProducerWorker(run.of(Workload.PRODUCERS, i), i));
         }
         senders.addAll(workload.transactors(run));
         var pace = new ReaderWorker.Pace(
@@ -154,11 +157,12 @@ public final class RunningWorkload implements AutoCloseable {
                 settings.get(Workload.CONSUMER_RATE),
                 run.progress()::isTracking);
         for (int i = 0; i < settings.get(Workload.CONSUMERS); i++) {
-            readers.add(workload.consumer(run, i).pacedBy(pace));
+            readers.add(workload.consumer(run.of(Workload.CONSUMERS, i), i).pacedBy(pace));
         }
         for (int i = 0; i < settings.get(Workload.END_OFFSET_READERS); i++) {
+            RecordedClients placed = run.of(Workload.END_OFFSET_READERS, i).clients();
             readers.add(new ReaderWorker<>(
-                    () -> clients.consumer(
+                    () -> placed.consumer(
                             ClientRole.END_OFFSETS,
                             Optional.empty(),
                             run.records().existing()),

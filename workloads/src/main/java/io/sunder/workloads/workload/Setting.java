@@ -44,6 +44,9 @@ public record Setting<T>(
 
         /** Returns Kafka consumer properties. */
         Map<String, String> consumerProperties();
+
+        /** Returns named groups of clients. */
+        ClientGroups clientGroups();
     }
 
     static Setting<Integer> number(String key, int defaultValue, int min, int max, String description) {

@@ -133,7 +133,8 @@ public final class TxnWorkload extends LogWorkload {
     @Override
     List<SendingWorker> transactors(Context run) {
         return Stream.<SendingWorker>concat(
-                        IntStream.range(0, run.get(TRANSACTORS)).mapToObj(n -> new Transactor(run, n)),
+                        IntStream.range(0, run.get(TRANSACTORS))
+                                .mapToObj(n -> new Transactor(run.of(TRANSACTORS, n), n)),
                         IntStream.range(0, run.get(OFFSET_COMMITTERS)).mapToObj(n -> new OffsetCommitter(run, n)))
                 .toList();
     }

@@ -86,6 +86,13 @@ public abstract class Workload {
             "java",
             "`java` (built in; the default), [`java:VERSION` or `java:target`](#the-java-client), or the command of a [client program](../more/client-libraries.md#client-program-protocol)");
 
+    public static final Setting<ClientGroups> CLIENT_GROUPS = new Setting<>(
+            "client-groups",
+            ClientGroups.NONE,
+            "named [groups of clients](faults.md#client-groups) that have links of their own",
+            Setting.Source::clientGroups,
+            groups -> groups.sizes().isEmpty() ? Optional.empty() : Optional.of(groups.sizes()));
+
     private static final List<Setting<?>> COMMON = List.of(
             CLIENT,
             PRODUCERS,
@@ -104,7 +111,8 @@ public abstract class Workload {
             RECORD_KEYS,
             TOMBSTONE_PERCENT,
             SENDS_PER_FLUSH,
-            METADATA_RATE);
+            METADATA_RATE,
+            CLIENT_GROUPS);
 
     private final String name;
     private final String description;
@@ -123,6 +131,15 @@ public abstract class Workload {
             long seed) {
         <T> T get(Setting<T> setting) {
             return settings.get(setting);
+        }
+
+        /** Returns the context of the worker of a kind with an index, which uses the links of its group. */
+        Context of(Setting<Integer> kind, int index) {
+            RecordedClients placed = get(CLIENT_GROUPS)
+                    .of(kind.key(), index)
+                    .map(clients::inGroup)
+                    .orElse(clients);
+            return new Context(settings, placed, records, racks, pacer, progress, nextValue, clock, seed);
         }
     }
 

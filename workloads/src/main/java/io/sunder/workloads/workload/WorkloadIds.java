@@ -1,5 +1,6 @@
 package io.sunder.workloads.workload;
 
+import io.sunder.histories.history.ClientGroupNames;
 import io.sunder.workloads.client.ClientRole;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,11 @@ public record WorkloadIds(WorkloadSettings settings, String topic) {
                         .map(properties -> Optional.ofNullable(
                                         settings.get(properties).get(CommonClientConfigs.CLIENT_ID_CONFIG))
                                 .orElse(role.idPrefix() + NUMBER)))
+                .flatMap(id -> Stream.concat(
+                                Stream.of(""),
+                                settings.get(Workload.CLIENT_GROUPS).names().stream()
+                                        .map(ClientGroupNames::idSuffix))
+                        .map(id::concat))
                 .distinct()
                 .toList();
     }
@@ -65,7 +71,7 @@ public record WorkloadIds(WorkloadSettings settings, String topic) {
 
     /** Returns whether an id is among those that {@link #transactionalIds} or {@link #clientIds} has returned. */
     public static boolean includes(List<String> planned, String id) {
-        String numbered = id.replaceFirst("-[1-9]\\d*$", "-" + NUMBER);
+        String numbered = id.replaceFirst("-[1-9]\\d*(?=@|$)", "-" + NUMBER);
         return !id.endsWith("-" + NUMBER) && (planned.contains(id) || planned.contains(numbered));
     }
 }

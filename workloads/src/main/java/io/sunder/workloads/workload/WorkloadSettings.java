@@ -49,6 +49,11 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
         return new WorkloadSettings(workload, Map.of());
     }
 
+    /** Returns the settings that count the kinds of clients which a client group can have. */
+    public static List<Setting<Integer>> clientKinds() {
+        return List.of(Workload.PRODUCERS, Workload.CONSUMERS, Workload.END_OFFSET_READERS, TxnWorkload.TRANSACTORS);
+    }
+
     /** Returns whether the workload has a setting. */
     public boolean has(Setting<?> setting) {
         return kind.settings().contains(setting);

@@ -278,7 +278,7 @@ class RunningWorkloadTest {
 
     private RunningWorkload workload(WorkloadSettings settings, long seed) {
         ClusterAddresses unreachable =
-                new ClusterAddresses("127.0.0.1:1", RECORDS.partitions(), List.of(), Map.of(), Set.of());
+                new ClusterAddresses("127.0.0.1:1", RECORDS.partitions(), List.of(), Map.of(), Set.of(), Map.of());
         return new RunningWorkload(
                 settings,
                 unreachable,

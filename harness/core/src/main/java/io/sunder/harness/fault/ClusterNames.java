@@ -48,6 +48,9 @@ public final class ClusterNames {
     private final Optional<Application> application;
     private final Map<String, NamedSelector> named;
 
+    /** Empty if the workload is invalid. Every name is then accepted. */
+    private final Optional<List<String>> clientGroups;
+
     /**
      * Creates the names of a scenario.
      *
@@ -62,11 +65,17 @@ public final class ClusterNames {
         this.instances = 0;
         this.application = Optional.empty();
         this.named = Map.of();
+        this.clientGroups = Optional.of(List.of());
     }
 
     private ClusterNames(
-            ClusterNames cluster, int instances, Optional<Application> application, Map<String, NamedSelector> named) {
+            ClusterNames cluster,
+            int instances,
+            Optional<Application> application,
+            Map<String, NamedSelector> named,
+            Optional<List<String>> clientGroups) {
         this.named = named;
+        this.clientGroups = clientGroups;
         this.application = application;
         this.internal = cluster.internal;
         this.partitions = cluster.partitions;
@@ -77,19 +86,24 @@ public final class ClusterNames {
 
     /** Returns a copy that also has the instances and the services of an application. */
     public ClusterNames with(Application tested) {
-        return new ClusterNames(this, tested.instances().size(), Optional.of(tested), named);
+        return new ClusterNames(this, tested.instances().size(), Optional.of(tested), named, clientGroups);
     }
 
-    /** Returns a copy that accepts every instance, to avoid follow-up errors if the workload is invalid. */
+    /** Returns a copy that accepts every instance and client group, so an invalid workload causes no more errors. */
     public ClusterNames withAnyInstances() {
-        return new ClusterNames(this, Integer.MAX_VALUE, Optional.empty(), named);
+        return new ClusterNames(this, Integer.MAX_VALUE, Optional.empty(), named, Optional.empty());
+    }
+
+    /** Returns a copy that has these client groups. */
+    public ClusterNames withClientGroups(List<String> names) {
+        return new ClusterNames(this, instances, application, named, Optional.of(List.copyOf(names)));
     }
 
     /** Returns a copy that also has these names of nodes. */
     public ClusterNames with(List<NamedSelector> names) {
         Map<String, NamedSelector> all = new LinkedHashMap<>(named);
         names.forEach(name -> all.put(name.name(), name));
-        return new ClusterNames(this, instances, application, all);
+        return new ClusterNames(this, instances, application, all, clientGroups);
     }
 
     /** Returns a copy that also has the names of a scenario's {@code nodes}. Each role may use the names before it. */
@@ -151,24 +165,34 @@ public final class ClusterNames {
     /** Returns the functions that look up each kind of name in {@link NameSyntax}, for {@link ParseErrors#check}. */
     public Map<String, Consumer<YamlValue>> resolvers() {
         return Map.of(
-                NameSyntax.NODE.name(), value -> node(value.text(), value),
-                NameSyntax.NODE_OR_INSTANCE.name(), value -> nodeOrInstance(value.text(), value),
+                NameSyntax.NODE.name(),
+                value -> node(value.text(), value),
+                NameSyntax.NODE_OR_INSTANCE.name(),
+                value -> nodeOrInstance(value.text(), value),
                 NameSyntax.MESSAGE_END.name(),
-                        value -> {
-                            if (name(value).isEmpty()) {
-                                messageEnd(value);
-                            }
-                        },
-                NameSyntax.BROKER.name(), this::brokerOrName,
-                NameSyntax.NODE_ID.name(), this::idOrName,
-                NameSyntax.BROKER_ID.name(), this::broker,
-                NameSyntax.LINK.name(), this::link,
-                NameSyntax.PARTITION.name(), this::partition,
-                NameSyntax.OBSERVED_PARTITION.name(), this::observedPartition);
+                value -> {
+                    if (name(value).isEmpty()) {
+                        messageEnd(value);
+                    }
+                },
+                NameSyntax.BROKER.name(),
+                this::brokerOrName,
+                NameSyntax.NODE_ID.name(),
+                this::idOrName,
+                NameSyntax.BROKER_ID.name(),
+                this::broker,
+                NameSyntax.LINK.name(),
+                this::link,
+                NameSyntax.ONE_CLIENT_GROUP.name(),
+                value -> clientGroup(value.text(), value),
+                NameSyntax.PARTITION.name(),
+                this::partition,
+                NameSyntax.OBSERVED_PARTITION.name(),
+                this::observedPartition);
     }
 
-    /** The ends of a link. An empty {@code from} stands for all clients. */
-    public record Link(Optional<Selector> from, Selector to) {}
+    /** The ends of a link. An empty {@code from} stands for the client groups, or without any for all clients. */
+    public record Link(Optional<Selector> from, List<String> clientGroups, Selector to) {}
 
     /** Reads a link such as {@code 2-to-1}. */
     public Link link(YamlValue link) {
@@ -178,11 +202,44 @@ public final class ClusterNames {
         }
         boolean isService = parse(ends[1]).isEmpty() && ends[1].matches("(?!client$)[a-z][\\w-]*");
         Selector to = node(isService ? "service(" + ends[1] + ")" : ends[1], link);
+        if (NameSyntax.isClientGroup(link)) {
+            return new Link(Optional.empty(), List.of(clientGroup(ends[0], link)), to);
+        }
         return new Link(
                 ends[0].trim().equals(NameSyntax.CLIENTS)
                         ? Optional.empty()
                         : Optional.of(nodeOrInstance(ends[0], link)),
+                List.of(),
                 to);
+    }
+
+    /** Returns the names of the client groups among one or more values. */
+    public List<String> clientGroups(YamlValue value) {
+        return NameSyntax.members(value).stream()
+                .filter(NameSyntax::isClientGroup)
+                .map(group -> clientGroup(group.text(), group))
+                .distinct()
+                .toList();
+    }
+
+    private String clientGroup(String text, YamlValue at) {
+        Matcher group = Pattern.compile(NameSyntax.CLIENT_GROUP).matcher(text.trim());
+        if (!group.matches()
+                || !clientGroups.map(known -> known.contains(group.group(1))).orElse(true)) {
+            throw at.error("'" + text.trim() + "' is not a client group; the workload's 'client-groups' are "
+                    + clientGroups.orElse(List.of()));
+        }
+        return group.group(1);
+    }
+
+    /** Reads the nodes on one side of a network partition. There are none if it has only client groups. */
+    public Selector nodesOfSide(YamlValue value) {
+        return clientGroups(value).isEmpty()
+                ? nodes(value)
+                : new Selector.All(NameSyntax.members(value).stream()
+                        .filter(member -> !NameSyntax.isClientGroup(member))
+                        .map(member -> node(member.text(), member))
+                        .toList());
     }
 
     /** Returns the name in the cluster of a partition. It differs if the topic's name is unique to the run. */
@@ -358,6 +415,9 @@ public final class ClusterNames {
         if (text.equals(NameSyntax.CLIENTS)) {
             return "clients only open connections, so for traffic to them write 'from: client' and"
                     + " 'direction: response'";
+        }
+        if (text.matches(NameSyntax.CLIENT_GROUP)) {
+            return "a client group can be the 'from' of a link fault, and on the side of 'halves' or 'isolate'";
         }
         if (text.startsWith(InstanceSelector.KEYWORD)) {
             return "an instance of the application is written instance(1), instance(PROGRAM) or instance(any), and counted from 1";

@@ -8,7 +8,9 @@ import io.sunder.harness.io.yaml.NamedSyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
 import io.sunder.harness.io.yaml.Syntax;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.histories.history.ClientGroupNames;
 import io.sunder.histories.history.LinkNames;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +29,8 @@ public final class NameSyntax {
     private static final String ID = "(?:broker-|controller-)?[0-9]+";
     private static final String INSTANCE =
             InstanceSelector.KEYWORD + "\\((?:[0-9]+|" + InstanceSelector.PROGRAM_NAME + ")\\)";
+    static final String CLIENT_GROUP = "client-group\\((" + ClientGroupNames.NAME + ")\\)";
+
     private static final String PARTITION_NAME = "[A-Za-z0-9._-]+-[0-9]+";
     private static final String SELECTOR = "(?:not\\()*(?:" + ID + "|" + NAME
             + "|(?:" + keywords(Stream.of(PartitionRole.values()).map(YamlValue::keyword)) + ")\\(" + PARTITION_NAME
@@ -50,6 +54,22 @@ public final class NameSyntax {
     public static final Syntax NODES_OR_INSTANCES =
             new NamedSyntax("nodes-or-instances", ChoiceSyntax.oneOrList(NODE_OR_INSTANCE));
 
+    /** One of the workload's client groups. */
+    static final NamedSyntax ONE_CLIENT_GROUP = new NamedSyntax(
+            "client-group", ScalarSyntax.matching(CLIENT_GROUP, YamlValue::text).examples(clientGroup("east")));
+
+    /** The side that opens connections: all clients, client groups, nodes or instances. */
+    public static final Syntax SOURCES = ChoiceSyntax.keywordOr(
+            List.of(CLIENTS),
+            new ChoiceSyntax(
+                    value -> members(value).stream().anyMatch(NameSyntax::isClientGroup),
+                    ChoiceSyntax.oneOrList(ONE_CLIENT_GROUP),
+                    NODES_OR_INSTANCES));
+
+    /** The nodes and client groups on one side of a network partition. */
+    public static final Syntax SIDE = new NamedSyntax(
+            "side", ChoiceSyntax.oneOrList(new ChoiceSyntax(NameSyntax::isClientGroup, ONE_CLIENT_GROUP, NODE)));
+
     /** The sender or receiver of a message: a node that is given by its id or its name, or an instance. */
     public static final NamedSyntax MESSAGE_END =
             new NamedSyntax("message-end", idOr(ID + "|" + NAME + "|" + INSTANCE, "the id of a node"));
@@ -68,8 +88,8 @@ public final class NameSyntax {
     public static final NamedSyntax LINK = new NamedSyntax(
             "link",
             ScalarSyntax.matching(
-                            "(?:client|" + INSTANCE + "|" + SELECTOR + ") *(?:" + LinkNames.TO + "|>) *(?:" + SELECTOR
-                                    + "|[a-z][a-z0-9_-]*)",
+                            "(?:client|" + CLIENT_GROUP + "|" + INSTANCE + "|" + SELECTOR + ") *(?:" + LinkNames.TO
+                                    + "|>) *(?:" + SELECTOR + "|[a-z][a-z0-9_-]*)",
                             YamlValue::text)
                     .examples("2-to-1", "client-to-1", "follower(orders-0)-to-leader(orders-0)"));
 
@@ -84,6 +104,20 @@ public final class NameSyntax {
                     .examples("orders-0", "__consumer_offsets-0", "__transaction_state-0"));
 
     private NameSyntax() {}
+
+    /** Returns how faults refer to a client group. */
+    public static String clientGroup(String name) {
+        return "client-group(" + name + ")";
+    }
+
+    static boolean isClientGroup(YamlValue value) {
+        return !value.isMap() && !value.isList() && value.text().trim().startsWith("client-group(");
+    }
+
+    /** Returns the items of a list, or else the value alone. */
+    static List<YamlValue> members(YamlValue value) {
+        return value.isList() ? value.list() : List.of(value);
+    }
 
     /** A pattern applies only to strings, so the schema also accepts a plain id. */
     private static ScalarSyntax idOr(String regex, String expected) {

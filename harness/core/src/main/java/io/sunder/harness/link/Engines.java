@@ -55,11 +55,11 @@ record Engines(
         });
     }
 
-    /** Returns these engines for the links of instances, followed by existing ones for all other links. */
+    /** Returns these engines for instances and client groups, followed by existing ones for all other links. */
     Engines forInstancesBefore(Engines existing) {
         return new Engines(
                 Stream.concat(all.stream(), existing.all.stream()).toList(),
-                link -> (link.isFromInstance() ? selector : existing.selector).apply(link),
+                link -> (link.isDirect() ? selector : existing.selector).apply(link),
                 existing.toxiproxy,
                 owned);
     }

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
  * Identifies a directed link. Written as {@code 2>1} for broker 2 to broker 1, {@code 2>101} for broker 2 to controller
  * 101, and {@code client>1} for clients to broker 1.
  *
- * @param from the connecting side: a node id, {@code client} or {@code instance-N}; letters, digits, {@code _},
- *     {@code .}, {@code -}
+ * @param from the connecting side: a node id, {@code client}, {@code client-GROUP} or {@code instance-N}; letters,
+ *     digits, {@code _}, {@code .}, {@code -}
  * @param to the id of the accepting node
  */
 public record LinkId(String from, String to) implements Comparable<LinkId> {
@@ -38,6 +38,11 @@ public record LinkId(String from, String to) implements Comparable<LinkId> {
     /** Returns whether the link starts at an instance of an application. */
     public boolean isFromInstance() {
         return InstanceNames.number(from).isPresent();
+    }
+
+    /** Returns whether the link starts at an instance or a client group, and so leads to a direct listener. */
+    boolean isDirect() {
+        return isFromClient() && !from.equals(TraceMessage.CLIENT);
     }
 
     /** Returns whether the link carries Kafka's protocol from clients to a broker. */

@@ -93,7 +93,7 @@ public final class LinkMesh implements AutoCloseable {
         return new LinkMesh(reachable(Engines.each(apis, toxiproxy)));
     }
 
-    /** Like {@link #connect(Map, Optional)}, with an engine in this process for the links of instances. */
+    /** Like {@link #connect(Map, Optional)}, with an engine in this process for instances and client groups. */
     public static LinkMesh connectWithInstances(
             Map<String, EngineAddress> apis, Optional<RealToxiproxy> toxiproxy, long seed) {
         Engines existing = reachable(Engines.each(apis, toxiproxy));

@@ -152,6 +152,12 @@ public final class Validation {
                         "the workload " + kind.name() + " needs " + capability.description() + ": " + advice));
             }
         };
+        if (!workload.get(Workload.CLIENT_GROUPS).names().isEmpty()
+                && !(cluster.has(Capability.LINKS) && cluster.has(Capability.PLAINTEXT_CLIENT_LINKS))) {
+            found.add(
+                    new Mismatch("its 'client-groups' need links that can rewrite the brokers' addresses, which TLS and"
+                            + " Kerberos prevent"));
+        }
         kind.requiredApi()
                 .map(Capability::providing)
                 .ifPresent(capability -> need.accept(

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * @param scenario the scenario's name, for messages
  * @param directory the run directory
  * @param hasStartFaults whether faults are injected while the nodes start
- * @param hasInstances whether the instances of an application need links
+ * @param hasInstances whether client groups, or the instances of an application, need links
  * @param onCreated must receive the cluster as soon as it exists, so that a forced stop can close it
  */
 public record ClusterRequest(

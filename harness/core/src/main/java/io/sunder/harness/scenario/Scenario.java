@@ -16,6 +16,7 @@ import io.sunder.harness.fault.random.RandomSchedule;
 import io.sunder.histories.history.FollowerLimit;
 import io.sunder.histories.history.Percentile;
 import io.sunder.histories.history.Requirements;
+import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -174,8 +175,14 @@ public record Scenario(
     public ClusterNames names() {
         ClusterNames names = new ClusterNames(
                         partitions(), cluster.internalTopics(workload.kind()), cluster.brokers(), cluster.controllers())
-                .with(schedule.nodes());
+                .with(schedule.nodes())
+                .withClientGroups(clientGroups());
         return workload.application().map(names::with).orElse(names);
+    }
+
+    /** Returns the names of the workload's client groups. */
+    public List<String> clientGroups() {
+        return workload.get(Workload.CLIENT_GROUPS).names();
     }
 
     /** Returns the number of the application's instances; 0 for other workloads. */
@@ -237,7 +244,8 @@ public record Scenario(
             }
         }
         List<FaultSpec> all = new ArrayList<>(faults());
-        all.addAll(RandomSchedule.draw(nemesis.get(), partitions(), cluster.brokers(), limits.time(), random));
+        all.addAll(RandomSchedule.draw(
+                nemesis.get(), partitions(), clientGroups(), cluster.brokers(), limits.time(), random));
         return inRun(topics, workload, schedule.withFaults(all), Optional.empty());
     }
 

@@ -196,7 +196,12 @@ public final class ScenarioFile {
         ClusterNames names = new ClusterNames(partitions, internal, cluster.brokers(), cluster.controllers());
         return workload.isEmpty()
                 ? names.withAnyInstances()
-                : workload.get().application().map(names::with).orElse(names);
+                : workload.get()
+                        .application()
+                        .map(names::with)
+                        .orElse(names)
+                        .withClientGroups(
+                                workload.get().get(Workload.CLIENT_GROUPS).names());
     }
 
     /** Returns whether a scenario may have this name. */

@@ -4,6 +4,7 @@ import io.sunder.harness.io.yaml.KeySyntax;
 import io.sunder.harness.io.yaml.ListSyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
 import io.sunder.harness.io.yaml.Syntax;
+import io.sunder.workloads.workload.ClientGroups;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
@@ -67,5 +68,11 @@ final class SettingSyntax implements Setting.Source {
     public Map<String, String> consumerProperties() {
         requested = KafkaSettings.CONSUMER;
         return Map.of();
+    }
+
+    @Override
+    public ClientGroups clientGroups() {
+        requested = ClientGroupsSyntax.SYNTAX;
+        return ClientGroups.NONE;
     }
 }

@@ -17,6 +17,7 @@ import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
+import io.sunder.workloads.workload.ClientGroups;
 import io.sunder.workloads.workload.GroupWorkload;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
@@ -142,6 +143,7 @@ public final class WorkloadParser {
                     .error("must be at least the record-size, " + settings.get(Workload.RECORD_SIZE));
         }
         requireConsistentMembers(settings, entries);
+        ClientGroupsSyntax.requireClients(settings, entries.getOrDefault(Workload.CLIENT_GROUPS.key(), value));
         // Prevents a deliberate client error from being mistaken for a broker bug.
         if (settings.kind().mistake(settings).filter(Mistake::makesRunsInvalid).isPresent()
                 && expected != Outcome.INVALID) {
@@ -210,6 +212,11 @@ public final class WorkloadParser {
         @Override
         public Map<String, String> consumerProperties() {
             return value.strings();
+        }
+
+        @Override
+        public ClientGroups clientGroups() {
+            return ClientGroupsSyntax.read(value);
         }
     }
 

@@ -3,6 +3,9 @@ package io.sunder.harness.junit;
 import static io.sunder.harness.junit.SunderAssertions.DURABILITY;
 import static io.sunder.harness.junit.SunderAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +59,9 @@ class TypedFaultsIT {
                 () -> links.delay(fetch, brief, brief),
                 () -> links.losePackets(fetch, 50),
                 () -> links.throttle(fetch, 1),
+                () -> links.throttle(fetch, 1, Links.Per.NODE),
                 () -> links.reset(fetch, brief),
+                () -> links.silence(fetch),
                 () -> links.hold(fetch.responses(Api.FETCH)),
                 () -> links.delay(sends, brief),
                 () -> links.drop(sends),
@@ -69,6 +74,29 @@ class TypedFaultsIT {
                 () -> nemesis.stop(Nodes.anyBroker()));
 
         assertEachHasAnEffect(faults, cluster, nemesis, run);
+    }
+
+    @Test
+    @SunderTest(target = "target-broker", rate = 100, settings = "workload: {client-groups: {east: {producers: 1}}}")
+    void aClientGroupHasLinksOfItsOwn(Cluster cluster, Links links, Nemesis nemesis, Run run) {
+        ClientGroup east = new ClientGroup("east");
+        Broker leader = cluster.awaitLeader(run.partition());
+        run.awaitAcknowledged(20);
+        Duration each = Duration.ofMillis(200);
+
+        nemesis.repeat(
+                2,
+                each,
+                each.multipliedBy(2),
+                () -> links.stall(east.linkTo(leader)).awaitEffect());
+        nemesis.halves(run.partition().follower(), east).awaitEffect().heal();
+
+        List<String> ofGroup = List.of("client-east>" + leader.id());
+        assertEquals(ofGroup, nemesis.faults().get(1).targets());
+        assertTrue(nemesis.faults().get(2).targets().containsAll(ofGroup));
+        assertFalse(nemesis.faults().get(2).targets().contains("client>" + leader.id()));
+        assertThrows(IllegalArgumentException.class, () -> cluster.bootstrapServers(new ClientGroup("west")));
+        assertThat(run.history()).isValid();
     }
 
     static void assertEachHasAnEffect(List<Supplier<ActiveFault>> faults, Cluster cluster, Nemesis nemesis, Run run) {

@@ -57,7 +57,16 @@ public final class Cluster {
     }
 
     /**
-     * Returns {@link #bootstrapServers} as a client property, with those that the scenario's {@code security} requires.
+     * Returns {@code bootstrap.servers} for those of the test's own clients that are in a group.
+     *
+     * @throws IllegalArgumentException if the workload has no such group
+     */
+    public String bootstrapServers(ClientGroup group) {
+        return run.get().bootstrapServers(group.name());
+    }
+
+    /**
+     * Returns {@link #bootstrapServers()} as a client property, with those that the scenario's {@code security} needs.
      */
     public Map<String, Object> clientProperties() {
         return new HashMap<>(access.get().properties());

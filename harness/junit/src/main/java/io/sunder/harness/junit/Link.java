@@ -41,6 +41,15 @@ public final class Link {
                 .with("count", "all"));
     }
 
+    /** Returns the keys of a fault that has no direction. */
+    ScenarioKeys withoutDirection() {
+        if (!direction.equals("both")) {
+            throw new IllegalArgumentException(
+                    "this fault affects both directions, but the link has only one: " + this);
+        }
+        return ends();
+    }
+
     private ScenarioKeys ends() {
         return ScenarioKeys.of("from", from).with("to", NodeRole.yaml(to));
     }

@@ -2,6 +2,7 @@ package io.sunder.harness.junit;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -14,6 +15,16 @@ import java.util.Map;
  * }</pre>
  */
 public final class Links {
+
+    /** What shares a limit on bandwidth. */
+    public enum Per {
+        /** All connections of a link. */
+        LINK,
+        /** All affected links that begin or end at one node. */
+        NODE,
+        /** Nothing: each connection has the whole rate. */
+        CONNECTION
+    }
 
     private final Nemesis nemesis;
 
@@ -51,14 +62,30 @@ public final class Links {
         return nemesis.inject("packet-loss", link.keys().with("percent", percent));
     }
 
-    /** Limits the bandwidth. */
+    /** Limits the bandwidth of each link, which its connections share. */
     public ActiveFault throttle(Link link, int kilobytesPerSecond) {
-        return nemesis.inject("throttle", link.keys().with("kilobytes-per-second", kilobytesPerSecond));
+        return throttle(link, kilobytesPerSecond, Per.LINK);
+    }
+
+    /** Limits the bandwidth of each link, node or connection. */
+    public ActiveFault throttle(Link link, int kilobytesPerSecond, Per per) {
+        ScenarioKeys keys = link.keys().with("kilobytes-per-second", kilobytesPerSecond);
+        return nemesis.inject("throttle", keys.with("per", per.name().toLowerCase(Locale.ROOT)));
     }
 
     /** Resets each connection some time after bytes arrive on it. */
     public ActiveFault reset(Link link, Duration after) {
         return nemesis.inject("reset", link.keys().with("after", after));
+    }
+
+    /** Discards all data of the open connections, as a firewall that has forgotten them does. New ones work. */
+    public ActiveFault silence(Link link) {
+        return nemesis.inject("silence", link.withoutDirection());
+    }
+
+    /** Silences each connection once it has carried nothing for some time. */
+    public ActiveFault silence(Link link, Duration idle) {
+        return nemesis.inject("silence", link.withoutDirection().with("idle", idle));
     }
 
     /** Holds messages until the fault is healed. Later ones on their connections wait too. */

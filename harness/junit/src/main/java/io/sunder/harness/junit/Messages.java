@@ -26,7 +26,7 @@ public final class Messages {
     public Messages first(int count) {
         boolean narrowed =
                 keys.values().containsKey("partition") || keys.values().containsKey("client-id");
-        if ("client".equals(keys.values().get("from")) && !narrowed) {
+        if (String.valueOf(keys.values().get("from")).startsWith("client") && !narrowed) {
             throw new IllegalStateException(
                     "Sunder's own clients may take the first messages; call of(partition) or ofClient(id) before first()");
         }

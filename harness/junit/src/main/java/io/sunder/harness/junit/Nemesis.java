@@ -6,6 +6,8 @@ import io.sunder.harness.run.phase.RunListener.LiveRun;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Injects faults from a test. The history records each fault's start, witness and end, and all faults are healed when
@@ -71,6 +73,14 @@ public final class Nemesis {
         return inject("halves", ScenarioKeys.of("side", NodeRole.yaml(side)));
     }
 
+    /** Like {@link #halves(Nodes)}, with client groups on this side, and all other clients on the other. */
+    public ActiveFault halves(Nodes side, ClientGroup... clients) {
+        List<String> members = Stream.concat(
+                        NodeRole.names(side).stream(), Stream.of(clients).map(ClientGroup::toString))
+                .toList();
+        return inject("halves", ScenarioKeys.of("side", members));
+    }
+
     /** Kills brokers. Healing restarts them with empty disks. */
     public ActiveFault wipe(Nodes brokers) {
         return inject("wipe", brokers);
@@ -114,6 +124,33 @@ public final class Nemesis {
         InjectedFault injected = Waits.unchecked(() -> live.nemesis()
                 .inject(ScheduleReader.readOne(id, fault, live.scenario().names())));
         return new ActiveFault(live.nemesis(), injected, run.waits());
+    }
+
+    /**
+     * Injects and heals a fault several times, and returns after the last heal. Each injection needs its own effect.
+     *
+     * @param each how long each injection lasts
+     * @param every the time from one injection to the next, which must be longer
+     * @param fault injects it once, such as {@code () -> links.cut(link)}
+     */
+    public void repeat(int times, Duration each, Duration every, Supplier<ActiveFault> fault) {
+        if (times < 1 || !each.isPositive() || every.compareTo(each) <= 0) {
+            throw new IllegalArgumentException("at least one injection was expected, which lasts for less than 'every';"
+                    + " found " + times + " of " + each + " every " + every);
+        }
+        for (int done = 1; done <= times; done++) {
+            try (ActiveFault _ = fault.get()) {
+                sleep(each);
+            }
+            sleep(done < times ? every.minus(each) : Duration.ZERO);
+        }
+    }
+
+    private static void sleep(Duration time) {
+        Waits.unchecked(() -> {
+            Thread.sleep(time);
+            return time;
+        });
     }
 
     /** Heals all active faults and waits until they are healed. */

@@ -159,6 +159,17 @@ final class TestRun implements RunListener, AutoCloseable {
         return new ClientAccess(cluster.bootstrapServers(), cluster.security());
     }
 
+    String bootstrapServers(String clientGroup) {
+        String servers = live().clientGroups().get(clientGroup);
+        if (servers == null) {
+            throw new IllegalArgumentException(
+                    "there is no client group '" + clientGroup + "'; the workload's 'client-groups' are "
+                            + live().scenario().clientGroups());
+        }
+        addressRequested = true;
+        return servers;
+    }
+
     /** Notes which topics are left to the test's clients, and where earlier tests have left them. */
     TestRun withTopics(List<String> ofClients, TestTopics.Start before) {
         clientTopics = ofClients;

@@ -47,7 +47,7 @@ final class DiagramLanes {
     /** Returns the number of the lane of one end of a message. Call it after the entire trace was observed. */
     int of(String end, TraceMessage message) {
         String role = controllers.contains(end) && !brokers.contains(end) ? "controller" : "broker";
-        Lane lane = end.equals(TraceMessage.CLIENT)
+        Lane lane = TraceMessage.isSharedByClients(end)
                 ? new Lane("client", ArrowLabel.abbreviate(message.clientId()))
                 : new Lane(InstanceNames.number(end).isPresent() ? "client" : role, ArrowLabel.abbreviate(end));
         numbers.putIfAbsent(lane, numbers.size());

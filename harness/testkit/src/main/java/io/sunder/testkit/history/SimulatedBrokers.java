@@ -152,7 +152,17 @@ final class SimulatedBrokers {
         String witness = (1 + random.nextInt(90_000)) + " bytes were blocked";
         journal.record(new FaultEvent.Witnessed(faultKind, id, targets, false, witness, false));
         fault = Optional.of(new FaultEvent.Ended(
-                faultKind, id, targets, false, none, none, none, Optional.empty(), OptionalLong.empty(), false));
+                faultKind,
+                id,
+                targets,
+                false,
+                none,
+                none,
+                none,
+                Optional.empty(),
+                OptionalLong.empty(),
+                Optional.empty(),
+                false));
     }
 
     void heal() {

@@ -108,7 +108,34 @@ class RandomScheduleTest {
         assertEquals(Set.of("bridge", "majority-ring", "isolate"), kinds("topology"));
         assertEquals(Set.of("reassign"), kinds("reassign"));
         assertEquals(Set.of("throttle-replication", "blackhole"), kinds("throttle-replication"));
-        assertEquals(Set.of("blackhole", "stall", "delay", "reset", "throttle", "slice"), kinds("link"));
+        assertEquals(Set.of("blackhole", "stall", "delay", "reset", "throttle", "slice", "silence"), kinds("link"));
+        assertEquals(Set.of("cut", "stall", "blackhole"), kinds("flap"));
+    }
+
+    @Test
+    void aFlappingLinkIsRestoredBetweenItsInjections() {
+        for (List<FaultSpec> faults : schedules("flap")) {
+            FaultSpec first = faults.get(0);
+            FaultSpec second = faults.get(1);
+
+            assertEquals(List.of("n1.1", "n1.2"), List.of(first.id(), second.id()));
+            assertEquals(first.fault(), second.fault());
+            assertTrue(start(first).plus(first.duration()).compareTo(start(second)) < 0, faults::toString);
+        }
+    }
+
+    @Test
+    void clientGroupsAreDrawnOnEitherSideAndAtADistance() {
+        Scenario scenario = scenario(
+                "nemesis: {kinds: [link, partition]}, workload: {client-groups: {a: {producers: 1}, b: {consumers: 1}}}");
+        Set<String> onGroups = LongStream.range(0, SEEDS)
+                .mapToObj(seed -> scenario.withRandomFaults(new SplittableRandom(seed)))
+                .flatMap(drawn -> drawn.faults().stream().map(FaultSpec::fault))
+                .filter(fault -> fault.yaml().toString().contains("client-group(b)"))
+                .map(fault -> fault.name())
+                .collect(Collectors.toSet());
+
+        assertEquals(Set.of("halves", "delay", "stall", "cut"), onGroups);
     }
 
     @Test

@@ -11,12 +11,14 @@ import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.WorkloadParser;
 import io.sunder.workloads.workload.ApplicationWorkload;
+import io.sunder.workloads.workload.ClientGroups;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +81,11 @@ class WorkloadKindsTest {
             @Override
             public Map<String, String> consumerProperties() {
                 return Map.of("fetch.min.bytes", "7", "group.id", "mine");
+            }
+
+            @Override
+            public ClientGroups clientGroups() {
+                return new ClientGroups(new TreeMap<>(Map.of("east", Map.of("producers", 1))));
             }
         }));
     }

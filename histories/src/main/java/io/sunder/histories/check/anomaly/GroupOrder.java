@@ -123,8 +123,11 @@ public final class GroupOrder {
     /** Returns whether the member is at the start of the log, after an injected error for its previous position. */
     private boolean wasResetByInjectedError(Move move) {
         long position = startOffset(move);
+        String end = partition.history().clients().endOf(move.process());
         return partition.history().faults().all().stream()
-                        .anyMatch(fault -> fault.effects().onClientLink(Effect.INJECTED_ERROR))
+                        .anyMatch(fault -> fault.effects()
+                                .clientEnds(Effect.INJECTED_ERROR)
+                                .contains(end))
                 && partition.injectedResets().firstFrom(partition.name(), position, move.event()).stream()
                         .anyMatch(offset -> first(position, offset, true) == Records.NONE
                                 && first(position, offset, false) == Records.NONE)

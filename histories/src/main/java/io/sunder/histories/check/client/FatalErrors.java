@@ -75,8 +75,9 @@ public final class FatalErrors {
 
     /** A broker relays the errors of another broker only as a client of the transaction or the share coordinator. */
     private static boolean injectsErrorsInto(RecordedFault fault, ClientError error) {
-        return (error.usage().contains(Usage.TRANSACTIONS) || error.usage().contains(Usage.SHARE_GROUP))
-                ? fault.effects().any(Effect.INJECTED_ERROR)
-                : fault.effects().onClientLink(Effect.INJECTED_ERROR);
+        boolean relayed =
+                error.usage().contains(Usage.TRANSACTIONS) || error.usage().contains(Usage.SHARE_GROUP);
+        return (relayed && fault.effects().misleadsNode())
+                || fault.effects().clientEnds(Effect.INJECTED_ERROR).contains(ClientNames.endOf(error.client()));
     }
 }

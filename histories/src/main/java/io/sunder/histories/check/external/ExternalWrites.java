@@ -91,8 +91,8 @@ public final class ExternalWrites {
         if (!read.workloadTopics().contains(HeaderTopic.nameOf(partition))) {
             return true;
         }
-        boolean own =
-                request.from().equals(TraceMessage.CLIENT) && request.clientId().startsWith(read.ownClientPrefix());
+        boolean own = TraceMessage.isSharedByClients(request.from())
+                && request.clientId().startsWith(read.ownClientPrefix());
         if (!own) {
             clientsInWorkloadTopics.add(ProducedBatches.client(request));
         }

@@ -231,7 +231,7 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
     /** Describes the sender of a request, as in {@code client billing-1} or {@code client billing of instance-2}. */
     public static String client(TraceMessage request) {
         return (request.clientId().isEmpty() ? "a client without an id" : "client " + request.clientId())
-                + (request.from().equals(TraceMessage.CLIENT) ? "" : " of " + request.from());
+                + (TraceMessage.isSharedByClients(request.from()) ? "" : " of " + request.from());
     }
 
     private void metadata(MetadataChange change) {

@@ -137,7 +137,7 @@ public final class RiskySettings {
 
     private void add(RiskySetting.Kind kind, TraceMessage request, String partition) {
         Users users = found.computeIfAbsent(kind, any -> new Users(new TreeSet<>(), new TreeSet<>()));
-        boolean named = request.from().equals(TraceMessage.CLIENT)
+        boolean named = TraceMessage.isSharedByClients(request.from())
                 && !request.clientId().isEmpty();
         users.clients.add(named ? request.clientId() : request.from());
         users.topics.add(HeaderTopic.nameOf(partition));

@@ -85,7 +85,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private final ProgressTracker progress = new ProgressTracker(partitionIds, clients);
     private final Revocations revocations = new Revocations();
     private final PositionTracker positions = new PositionTracker(
-            consumers, partitionIds, faults, reads, moves, polls, readDelays, revocations, progress.reads());
+            consumers, partitionIds, faults, clients, reads, moves, polls, readDelays, revocations, progress.reads());
     private final Map<String, ContractTimeline> contracts = new ConcurrentHashMap<>();
     private final Map<Contract, ContractTimeline> unchangedContracts = new ConcurrentHashMap<>();
     private Map<Integer, List<StalledService>> stalls = Map.of();

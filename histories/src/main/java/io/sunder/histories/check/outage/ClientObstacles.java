@@ -12,6 +12,7 @@ import io.sunder.histories.verdict.OutageCause;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -57,11 +58,11 @@ final class ClientObstacles {
         boolean mayBeAtLeader = last.map(write -> write.stage == Stage.AT_BROKER && write.request.toNode() == leader)
                 .orElse(true);
         Optional<OutageCause> cause = needsFollowers ? replication.ofMembership() : Optional.empty();
-        return cause.or(() -> blocked(leader, moment))
+        return cause.or(() -> blocked(last, leader, moment))
                 .or(() -> (needsFollowers && mayBeAtLeader) ? replication.ofOffsets() : Optional.empty())
                 .or(() -> last.flatMap(write -> error(write, partition, leader, moment)
                         .or(() -> moment.exchanges()
-                                .firstUnansweredWrite(write.request.clientId(), leader)
+                                .firstUnansweredWrite(write.request, leader)
                                 .flatMap(first -> ofQueue(first, partition, moment)))
                         .or(() -> coordinator(write, moment))
                         .or(() -> wrongLeader(write, leader))));
@@ -108,7 +109,7 @@ final class ClientObstacles {
                 : leader;
         Optional<OutageCause> cause =
                 uncommitted ? replication.ofMembership().or(replication::ofOffsets) : Optional.empty();
-        return cause.or(() -> source == leader ? blocked(leader, moment) : Optional.empty())
+        return cause.or(() -> source == leader ? blocked(last, leader, moment) : Optional.empty())
                 .or(() -> (contract.isolation() == Contract.Isolation.READ_COMMITTED && replication.isUnstable(offset))
                         ? Optional.of(new OutageCause.OpenTransaction())
                         : Optional.empty())
@@ -126,8 +127,10 @@ final class ClientObstacles {
                         .flatMap(read -> error(read, partition, read.request.toNode(), moment)));
     }
 
-    private static Optional<OutageCause> blocked(int leader, Moment moment) {
-        return moment.cluster().isBlocked(TraceMessage.CLIENT, leader, moment.nanos())
+    /** Applies to the link of the last request. Without one, the client may be in any group. */
+    private static Optional<OutageCause> blocked(Optional<Exchange> last, int leader, Moment moment) {
+        Set<String> ends = last.map(one -> Set.of(one.request.from())).orElseGet(moment.cluster()::clientEnds);
+        return ends.stream().allMatch(end -> moment.cluster().isBlocked(end, leader, moment.nanos()))
                 ? Optional.of(new OutageCause.Unreachable(leader))
                 : Optional.empty();
     }
@@ -158,7 +161,7 @@ final class ClientObstacles {
         boolean withoutTransaction = last.request.body() instanceof ProduceApi.Request produce
                 && produce.transactionalId().isEmpty();
         return moment.exchanges()
-                .lastCoordination(last.request.clientId())
+                .lastCoordination(last.request)
                 .filter(_ -> last.isSuccessful() && !last.mayBeRepeated() && !withoutTransaction)
                 .filter(asked -> (asked.stage == Stage.ANSWERED ? !asked.isSuccessful() : isOverdue(asked, moment))
                         || moment.cluster().isStopped(asked.request.toNode(), moment.nanos()))

@@ -61,6 +61,11 @@ final class ObservedCluster {
         return stop(node, nanos, nanos).isPresent();
     }
 
+    /** Returns the names at which the links of the clients start. */
+    Set<String> clientEnds() {
+        return history.clients().ends();
+    }
+
     /** Returns whether a fault blocks the link from a node or the clients to a node. */
     boolean isBlocked(String from, int to, long nanos) {
         return faults(from + ">" + to).stream()

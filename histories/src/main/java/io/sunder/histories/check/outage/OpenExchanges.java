@@ -118,7 +118,7 @@ final class OpenExchanges {
 
     /** Records a request that has arrived at its link. */
     void onRequest(TraceMessage request) {
-        boolean ofClient = request.from().equals(TraceMessage.CLIENT);
+        boolean ofClient = TraceMessage.isSharedByClients(request.from());
         switch (request.body()) {
             case ProduceApi.Request produce
             when ofClient && produce.acks() != 0 -> {
@@ -238,16 +238,16 @@ final class OpenExchanges {
         return exchanges.filter(filter).max(Comparator.comparingLong(exchange -> exchange.request.sequence()));
     }
 
-    /** Returns the oldest Produce request of a client that a broker has not answered. */
-    Optional<Exchange> firstUnansweredWrite(String clientId, int broker) {
+    /** Returns the oldest Produce request that a broker has not answered, of the sender of a request. */
+    Optional<Exchange> firstUnansweredWrite(TraceMessage request, int broker) {
         return Optional.ofNullable(
-                        channels.get(key(Lane.PRODUCE, TraceMessage.CLIENT, clientId, Integer.toString(broker))))
+                        channels.get(key(Lane.PRODUCE, request.from(), request.clientId(), Integer.toString(broker))))
                 .map(channel -> channel.unanswered.peek());
     }
 
-    /** Returns a client's last request to a group or transaction coordinator. */
-    Optional<Exchange> lastCoordination(String clientId) {
-        return Optional.ofNullable(channels.get(key(Lane.COORDINATE, TraceMessage.CLIENT, clientId, "")))
+    /** Returns the last request to a group or transaction coordinator, of the sender of a request. */
+    Optional<Exchange> lastCoordination(TraceMessage request) {
+        return Optional.ofNullable(channels.get(key(Lane.COORDINATE, request.from(), request.clientId(), "")))
                 .map(channel -> channel.latest);
     }
 }

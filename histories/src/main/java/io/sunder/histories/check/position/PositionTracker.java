@@ -9,6 +9,7 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.read.OpenOperation;
@@ -33,6 +34,7 @@ public final class PositionTracker implements HistoryVisitor {
     private final Consumers consumers;
     private final PartitionIds partitionIds;
     private final Faults faults;
+    private final ClientNames clients;
     private final List<PositionSteps> receivers;
     private final Assignments assignments;
     private boolean alwaysRewinds;
@@ -44,7 +46,13 @@ public final class PositionTracker implements HistoryVisitor {
      *
      * @param faults the faults up to the current event, which can evict a member
      */
-    public PositionTracker(Consumers consumers, PartitionIds partitionIds, Faults faults, PositionSteps... receivers) {
+    public PositionTracker(
+            Consumers consumers,
+            PartitionIds partitionIds,
+            Faults faults,
+            ClientNames clients,
+            PositionSteps... receivers) {
+        this.clients = clients;
         this.consumers = consumers;
         this.partitionIds = partitionIds;
         this.faults = faults;
@@ -225,7 +233,7 @@ public final class PositionTracker implements HistoryVisitor {
                 || at.event < Math.max(afterGapEvent, member.unknownEvent)
                 || group.changedAt > at.event
                 || poll.time() - at.nanos > MAX_POLL_INTERVAL_NANOS
-                || faults.clientsDisruptedSince(member.confirmedEvent);
+                || faults.clientDisruptedSince(clients.endOf(member.process), member.confirmedEvent);
     }
 
     /** Moves a position through the records of a poll, and reports each jump. */

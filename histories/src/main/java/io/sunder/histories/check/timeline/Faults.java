@@ -137,11 +137,16 @@ public final class Faults {
     private final List<String> unmatchedEndErrors = new ArrayList<>();
     private final Set<Long> failedInCluster = new HashSet<>();
     private final Map<Long, String> notesByBeginEvent = new HashMap<>();
+    private final Map<Long, FaultEvent.Overrun> overrunsByBeginEvent = new HashMap<>();
     private final Map<Long, Wording> wordingsByBeginEvent = new HashMap<>();
     private final Map<String, Integer> unpaired = new LinkedHashMap<>();
     private final RunNotes notes = new RunNotes();
     private final Set<Integer> possibleCoordinators = new HashSet<>();
-    private long lastDisruptionEvent = EventIndex.NONE;
+    private long lastCoordinatorStopEvent = EventIndex.NONE;
+
+    /** The end of the last partition of clients, by the start of their links. */
+    private final Map<String, Long> lastPartitionEvents = new HashMap<>();
+
     private long lastUnpairedEvent = EventIndex.NONE;
     private List<RecordedFault> all = List.of();
     private boolean hasTopicDeletion;
@@ -212,6 +217,7 @@ public final class Faults {
         if (value.errorSource().equals(Optional.of(FaultEvent.ErrorSource.CLUSTER))) {
             failedInCluster.add(started.beginIndex());
         }
+        value.overrun().ifPresent(overrun -> overrunsByBeginEvent.put(started.beginIndex(), overrun));
         value.note().ifPresent(note -> notesByBeginEvent.put(started.beginIndex(), note));
         ended.add(new RecordedFault(
                 id,
@@ -228,14 +234,20 @@ public final class Faults {
                 joinErrors(started.problem(), error),
                 started.witnessEvent(),
                 value.healInvoked()));
-        if (disruptsClients(started)) {
-            lastDisruptionEvent = event.index();
+        if (mayStopCoordinator(started)) {
+            lastCoordinatorStopEvent = event.index();
         }
+        started.effects().clientEnds(Effect.PARTITION).forEach(end -> lastPartitionEvents.put(end, event.index()));
     }
 
     /** Returns the {@code note} of a fault's end event, which says why the fault had no effect. */
     public Optional<String> note(RecordedFault fault) {
         return Optional.ofNullable(notesByBeginEvent.get(fault.beginIndex()));
+    }
+
+    /** Returns how long a fault has lasted, if that was longer than asked. */
+    public Optional<FaultEvent.Overrun> overrun(RecordedFault fault) {
+        return Optional.ofNullable(overrunsByBeginEvent.get(fault.beginIndex()));
     }
 
     /** Returns a fault's sentences for a timeline. If its events have none, they name its kind and its targets. */
@@ -277,10 +289,15 @@ public final class Faults {
      * Returns whether a client may have been disconnected from its group coordinator, or paused, since an event. A
      * group evicts such members and revokes their partitions. Even a sole member then resumes from the committed
      * offsets.
+     *
+     * @param end the name at which the client's links start
      */
-    public boolean clientsDisruptedSince(long event) {
-        return Math.max(lastDisruptionEvent, notes.lastPauseEvent()) > event
-                || active.values().stream().anyMatch(this::disruptsClients);
+    public boolean clientDisruptedSince(String end, long event) {
+        return Math.max(lastCoordinatorStopEvent, notes.lastPauseEvent()) > event
+                || lastPartitionEvents.getOrDefault(end, EventIndex.NONE) > event
+                || active.values().stream()
+                        .anyMatch(fault -> mayStopCoordinator(fault)
+                                || fault.effects().clientEnds(Effect.PARTITION).contains(end));
     }
 
     /**
@@ -293,12 +310,11 @@ public final class Faults {
         }
     }
 
-    private boolean disruptsClients(RecordedFault fault) {
+    private boolean mayStopCoordinator(RecordedFault fault) {
         Effect[] outages = {Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE, Effect.SLOWDOWN};
-        boolean stopsCoordinator = possibleCoordinators.isEmpty()
+        return possibleCoordinators.isEmpty()
                 ? fault.effects().any(outages)
                 : possibleCoordinators.stream().anyMatch(node -> fault.effects().on(node, outages));
-        return stopsCoordinator || fault.effects().partitionsClients();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.sunder.histories.history.event;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.sunder.histories.history.ClientGroupNames;
 import io.sunder.histories.history.FieldNames;
 import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.history.StrictJson;
@@ -121,6 +122,8 @@ public final class FaultEffects {
     private static final Pattern ID = Pattern.compile("\\d{1,9}");
     private static final Pattern LINK = Pattern.compile("\\d{1,9}>\\d{1,9}");
 
+    private static final Pattern CLIENT_GROUP =
+            Pattern.compile("^" + ClientGroupNames.end(ClientGroupNames.NAME) + ">");
     private static final String RECORD_DELETION = "record-deletion";
 
     private static final FieldNames NAMES =
@@ -284,13 +287,20 @@ public final class FaultEffects {
 
     /** Returns whether a partition effect applies to anything other than links between two nodes. */
     public boolean partitionsClients() {
-        return onClientLink(Effect.PARTITION);
+        return !clientEnds(Effect.PARTITION).isEmpty();
     }
 
-    /** Returns whether an effect on links applies to anything other than links between two nodes. */
-    public boolean onClientLink(Effect effect) {
+    /**
+     * Returns the clients that an effect on links hits, by the {@linkplain ClientGroupNames start} of their links.
+     * A target that is neither a link between two nodes nor that of a group counts for the clients without a group.
+     */
+    public Set<String> clientEnds(Effect effect) {
         return affected.getOrDefault(effect, List.of()).stream()
-                .anyMatch(link -> !LINK.matcher(link).matches());
+                .filter(link -> !LINK.matcher(link).matches())
+                .map(link -> link.contains(">") && ClientGroupNames.ofEnd(link).isPresent()
+                        ? link.substring(0, link.indexOf('>'))
+                        : ClientGroupNames.UNGROUPED)
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether a node gets errors that another node has not sent. */
@@ -301,7 +311,7 @@ public final class FaultEffects {
     /** Returns the ids of the nodes to which an effect applies, or of those at the ends of its links. */
     public List<Integer> nodes(Effect effect) {
         return affected.getOrDefault(effect, List.of()).stream()
-                .flatMap(target -> ids(target, 2))
+                .flatMap(target -> ids(CLIENT_GROUP.matcher(target).replaceFirst(""), 2))
                 .map(Integer::valueOf)
                 .toList();
     }

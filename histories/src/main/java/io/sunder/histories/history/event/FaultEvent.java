@@ -55,6 +55,7 @@ public sealed interface FaultEvent extends NemesisEvent {
      *
      * @param note why the fault had no effect
      * @param healInvoked all events below this index preceded the first attempt to heal
+     * @param overrun present if a slow injection or heal has prolonged the fault
      */
     @JsonTypeName("end")
     record Ended(
@@ -67,8 +68,12 @@ public sealed interface FaultEvent extends NemesisEvent {
             Optional<String> error,
             Optional<ErrorSource> errorSource,
             @Minimum(0) OptionalLong healInvoked,
+            Optional<Overrun> overrun,
             boolean atStart)
             implements FaultEvent {}
+
+    /** The time for which a fault was to last, and the longer time from its injection to the end of its heal. */
+    record Overrun(@Minimum(0) long askedMs, @Minimum(0) long lastedMs) {}
 
     /** What a timeline says when a fault is injected, and when it is healed unless that undoes nothing. */
     record Wording(String injected, Optional<String> healed) {

@@ -1,9 +1,12 @@
 package io.sunder.histories.history.read;
 
+import io.sunder.histories.history.ClientGroupNames;
 import io.sunder.histories.history.OperationKind;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The names under which verdicts, explanations and reports refer to clients. A client is named by its client id, as in
@@ -22,6 +25,7 @@ public final class ClientNames {
     private final Map<String, String> byClientId = new HashMap<>();
 
     private final Map<String, Long> firstEvents = new HashMap<>();
+    private final Set<String> ends = new HashSet<>(Set.of(ClientGroupNames.UNGROUPED));
 
     /** Returns the name for a client id, such as {@code producer-1} for {@code sunder-producer-1}. */
     public static String ofClientId(String clientId) {
@@ -32,10 +36,28 @@ public final class ClientNames {
     public void invoked(Event event) {
         if (!event.clientId().isEmpty()) {
             String name = byClientId.computeIfAbsent(event.clientId(), ClientNames::ofClientId);
-            firstEvents.putIfAbsent(name, event.index());
+            if (firstEvents.putIfAbsent(name, event.index()) == null) {
+                ends.add(endOf(event.clientId()));
+            }
             byProcess.put(event.process(), name);
             byProducer.put(event.producer(), name);
         }
+    }
+
+    /** Returns the name at which a client's links start. Only Sunder's own ids name a client group. */
+    public static String endOf(String clientId) {
+        return clientId.startsWith(OWN_PREFIX) ? ClientGroupNames.endOfClient(clientId) : ClientGroupNames.UNGROUPED;
+    }
+
+    /** Returns the name at which the links of a process start. */
+    public String endOf(long process) {
+        String end = ClientGroupNames.endOfClient(consumer(process));
+        return ends.contains(end) ? end : ClientGroupNames.UNGROUPED;
+    }
+
+    /** Returns the names at which the links of all clients start. */
+    public Set<String> ends() {
+        return Set.copyOf(ends);
     }
 
     /** Returns the index of the first invocation with a client id, or {@code otherwise} if there is none. */

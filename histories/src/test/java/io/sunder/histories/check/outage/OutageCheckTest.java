@@ -193,6 +193,9 @@ class OutageCheckTest {
 
         writesStop(fault("cut", "partition=client>2"));
         assertWritesWaitFor(new NotKnown());
+
+        writesStop(fault("cut", "partition=client-east>1"));
+        assertWritesWaitFor(new NotKnown());
     }
 
     @Test

@@ -22,6 +22,7 @@ final class LoadReductions {
 
     static List<Reduction> all() {
         return List.of(
+                new Reduction(Workload.CLIENT_GROUPS.key(), LoadReductions::withoutOneGroup),
                 workload(Workload.PRODUCERS, 1),
                 workload(Workload.IN_FLIGHT, 1, LIMITED_IN_FLIGHT),
                 workload(Workload.CONSUMERS, 0),
@@ -29,6 +30,13 @@ final class LoadReductions {
                 workload(TxnWorkload.TRANSACTORS, 1),
                 workload(TxnWorkload.SENDS, 1),
                 workload(Workload.RATE, MIN_RATE, LIMITED_RATE));
+    }
+
+    /** A candidate is invalid while a fault refers to its missing group. */
+    private static List<ScenarioDocument> withoutOneGroup(Scenario scenario) {
+        return scenario.clientGroups().stream()
+                .map(group -> scenario.document().without("workload." + Workload.CLIENT_GROUPS.key() + "." + group))
+                .toList();
     }
 
     /** Returns whether a scenario has more nodes or partitions than another, or more load of the same workload. */

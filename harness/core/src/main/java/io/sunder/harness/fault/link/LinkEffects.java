@@ -82,8 +82,7 @@ public final class LinkEffects {
                                     "2-to-1",
                                     List.of(),
                                     none -> new Cut())
-                            .withSynonyms("disconnect")
-                            .excludedFromRandom("random schedules isolate entire nodes instead"),
+                            .withSynonyms("disconnect"),
                     Cut.class,
                     cut -> Map.of()),
             new Type<>(
@@ -225,8 +224,7 @@ public final class LinkEffects {
                             .worded(new Wording(
                                     "connections on {traffic} go silent",
                                     Optional.of("the silent connections on {traffic} are closed")))
-                            .withSynonyms("firewall", "half-open")
-                            .excludedFromRandom("blackholes already cover it"),
+                            .withSynonyms("firewall", "half-open"),
                     Silence.class,
                     silence -> YamlMapping.of("idle", YamlMapping.unless(Duration.ZERO, silence.idle()))));
 

@@ -17,7 +17,6 @@ import io.sunder.harness.fault.PartitionTraffic;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Requirement;
 import io.sunder.harness.fault.Selector;
-import io.sunder.harness.io.yaml.ChoiceSyntax;
 import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
@@ -26,6 +25,7 @@ import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
+import io.sunder.histories.history.ClientGroupNames;
 import io.sunder.histories.history.InstanceNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,7 +51,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
                     key("link", NameSyntax.LINK, "The connections that one node opens to another, such as 2-to-1."),
                     key(
                                     "from",
-                                    ChoiceSyntax.keywordOr(List.of(NameSyntax.CLIENTS), NameSyntax.NODES_OR_INSTANCES),
+                                    NameSyntax.SOURCES,
                                     "The side that opens the connections. A follower opens them to its leader.")
                             .needing("to"),
                     key("to", NameSyntax.NODES, "The side that accepts the connections.")
@@ -70,8 +70,29 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     /** A selection of links. */
     public sealed interface Links {}
 
-    /** Every link from a node in {@code from} to a node in {@code to}. An empty {@code from} selects client links. */
-    public record Between(Optional<Selector> from, Selector to) implements Links {}
+    /**
+     * Every link from a node in {@code from} to a node in {@code to}. An empty {@code from} selects the links of the
+     * client groups, or without any those of all clients.
+     */
+    public record Between(Optional<Selector> from, List<String> clientGroups, Selector to) implements Links {
+        public Between {
+            clientGroups = List.copyOf(clientGroups);
+        }
+
+        public Between(Optional<Selector> from, Selector to) {
+            this(from, List.of(), to);
+        }
+
+        private Object fromYaml() {
+            List<String> groups =
+                    clientGroups.stream().map(NameSyntax::clientGroup).toList();
+            return switch (groups.size()) {
+                case 0 -> from.map(Selector::yaml).orElse(NameSyntax.CLIENTS);
+                case 1 -> groups.getFirst();
+                default -> groups;
+            };
+        }
+    }
 
     /** All links of a group, or only those that start or end at {@code node}. */
     public record OfGroup(LinkGroup group, Optional<Selector> node) implements Links {}
@@ -84,6 +105,11 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     /** Returns a fault on client links. */
     public static LinkFault fromClients(LinkEffect effect, Direction direction, Selector to) {
         return new LinkFault(effect, direction, new Between(Optional.empty(), to));
+    }
+
+    /** Returns a fault on the links of a client group. */
+    public static LinkFault fromClientGroup(LinkEffect effect, String group, Selector to) {
+        return new LinkFault(effect, Direction.BOTH, new Between(Optional.empty(), List.of(group), to));
     }
 
     /**
@@ -100,12 +126,13 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
         }
         if (entries.has("link")) {
             ClusterNames.Link link = names.link(entries.required("link"));
-            return new Between(link.from(), link.to());
+            return new Between(link.from(), link.clientGroups(), link.to());
         }
         YamlValue from = entries.required("from");
         Selector to = names.nodes(entries.required("to"));
-        return new Between(
-                from.is(NameSyntax.CLIENTS) ? Optional.empty() : Optional.of(names.nodesOrInstances(from)), to);
+        List<String> groups = names.clientGroups(from);
+        boolean ofClients = from.is(NameSyntax.CLIENTS) || !groups.isEmpty();
+        return new Between(ofClients ? Optional.empty() : Optional.of(names.nodesOrInstances(from)), groups, to);
     }
 
     @Override
@@ -118,7 +145,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
         Map<String, Object> value = new LinkedHashMap<>();
         switch (links) {
             case Between between -> {
-                value.put("from", between.from().map(Selector::yaml).orElse(NameSyntax.CLIENTS));
+                value.put("from", between.fromYaml());
                 value.put("to", between.to().yaml());
             }
             case OfGroup ofGroup -> {
@@ -133,9 +160,9 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     @Override
     public Fault mapSelectors(UnaryOperator<Selector> replacement) {
         Links mapped = switch (links) {
-            case Between(var from, var to) -> {
+            case Between(var from, var groups, var to) -> {
                 Selector newTo = replacement.apply(to);
-                yield new Between(from.map(replacement), newTo);
+                yield new Between(from.map(replacement), groups, newTo);
             }
             case OfGroup(var group, var node) -> new OfGroup(group, node.map(replacement));
         };
@@ -196,7 +223,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
             return Optional.of(this);
         }
         Links ofClients = switch (links) {
-            case Between between -> new Between(Optional.empty(), between.to());
+            case Between between -> new Between(Optional.empty(), between.clientGroups(), between.to());
             case OfGroup ofGroup -> new OfGroup(LinkGroup.CLIENT, ofGroup.node());
         };
         // Clients and nodes send different requests, so a frame effect has no equivalent.
@@ -223,7 +250,8 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
 
     private boolean isOnInstances() {
         return switch (links) {
-            case Between(var from, var to) -> from.filter(Selector::isInstance).isPresent() && !to.isInstance();
+            case Between(var from, var _, var to) ->
+                from.filter(Selector::isInstance).isPresent() && !to.isInstance();
             case OfGroup(var group, var node) ->
                 group == LinkGroup.CLIENT && node.filter(Selector::isInstance).isPresent();
         };
@@ -275,7 +303,9 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     }
 
     private static Predicate<LinkId> on(Between links) {
-        Optional<Set<String>> sources = links.from().map(LinkFault::names);
+        Set<String> groups =
+                links.clientGroups().stream().map(ClientGroupNames::end).collect(Collectors.toSet());
+        Optional<Set<String>> sources = groups.isEmpty() ? links.from().map(LinkFault::names) : Optional.of(groups);
         Set<String> sinks = names(links.to());
         return link -> sources.map(named -> named.contains(link.from())).orElseGet(link::isFromClient)
                 && sinks.contains(link.to());

@@ -9,7 +9,6 @@ import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.LinkGroup;
-import io.sunder.harness.fault.NameSyntax;
 import io.sunder.harness.fault.PartitionTraffic;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Requirement;
@@ -25,12 +24,15 @@ import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.link.Silence;
 import io.sunder.harness.link.Throttle;
+import io.sunder.histories.history.ClientGroupNames;
 import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.history.TargetText;
 import io.sunder.histories.history.event.FaultEffects;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.history.event.FaultEvent.Wording;
+import io.sunder.histories.trace.TraceMessage;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -169,9 +171,7 @@ final class LinkInjection implements Injection {
 
     @Override
     public Wording wording(Fault fault) {
-        LinkWording words = new LinkWording(
-                links,
-                ends -> TargetText.list(ends.stream().map(this::nameOfEnd).toList()));
+        LinkWording words = new LinkWording(links, this::describe);
         LinkFault onLinks = LinkFault.of(fault).orElse(null);
         if (onLinks == null) {
             return words.partition();
@@ -204,9 +204,28 @@ final class LinkInjection implements Injection {
         return all.isEmpty() ? "" : ", assuming " + String.join(", and ", all);
     }
 
+    /** Lists ends of links. The client groups are named only if some clients are not among the ends. */
+    private String describe(Collection<String> ends) {
+        boolean allClients = mesh.links().stream()
+                .map(LinkId::from)
+                .filter(TraceMessage::isSharedByClients)
+                .allMatch(ends::contains);
+        return TargetText.list(ends.stream()
+                .map(end -> TraceMessage.isSharedByClients(end) ? nameOfClients(end, allClients) : nameOfEnd(end))
+                .toList());
+    }
+
+    private static String nameOfClients(String end, boolean all) {
+        return all
+                ? "clients"
+                : ClientGroupNames.ofEnd(end)
+                        .map(group -> "client group " + group)
+                        .orElse("the ungrouped clients");
+    }
+
     private String nameOfEnd(String end) {
         if (services.containsKey(end) || !Character.isDigit(end.charAt(0))) {
-            return services.getOrDefault(end, end.equals(NameSyntax.CLIENTS) ? "clients" : end);
+            return services.getOrDefault(end, end);
         }
         return (controllers.contains(end) ? "controller-" : "broker-") + end;
     }

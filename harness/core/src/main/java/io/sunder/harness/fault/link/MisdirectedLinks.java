@@ -131,7 +131,8 @@ public record MisdirectedLinks(Replication replication, Topology topology, boole
                 .setDefaultFlowStyle(FlowStyle.FLOW)
                 .setSplitLines(false)
                 .build();
-        Object value = new LinkFault(link.effect(), link.direction(), new Between(from, to)).yaml();
+        List<String> groups = link.links() instanceof Between ends ? ends.clientGroups() : List.of();
+        Object value = new LinkFault(link.effect(), link.direction(), new Between(from, groups, to)).yaml();
         return "'" + link.name() + ": " + new Dump(oneLine).dumpToString(value).strip() + "'";
     }
 }

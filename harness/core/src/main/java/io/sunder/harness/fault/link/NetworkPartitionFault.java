@@ -17,13 +17,17 @@ import io.sunder.harness.io.yaml.KeySyntax;
 import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
 import io.sunder.harness.io.yaml.YamlMapping;
+import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
 import io.sunder.harness.link.LinkEffect;
+import io.sunder.histories.history.ClientGroupNames;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Applies an effect to all links between a group of nodes and the other nodes.
@@ -33,9 +37,17 @@ import java.util.random.RandomGenerator;
  * @param clients whether the group's client links are also affected
  * @param flow the affected direction across the partition, regardless of which side opened the connection
  * @param links the links that may be affected
+ * @param clientGroups the client groups on the side of the nodes; with any, all other clients are on the other side
  */
 public record NetworkPartitionFault(
-        Shape shape, Selector group, LinkEffect effect, boolean clients, Flow flow, LinkGroup links) implements Fault {
+        Shape shape,
+        Selector group,
+        LinkEffect effect,
+        boolean clients,
+        Flow flow,
+        LinkGroup links,
+        List<String> clientGroups)
+        implements Fault {
     private static final KeySyntax DIRECTION = key(
                     "direction",
                     ScalarSyntax.constants(Flow.class, "is not a direction of a group"),
@@ -46,7 +58,7 @@ public record NetworkPartitionFault(
                     "blocks all links between a node and the other nodes",
                     "{node: follower(orders-1), effect: cut, clients: true}",
                     MappingSyntax.withShorthand(
-                            key("node", NameSyntax.NODES, "The nodes to isolate.")
+                            key("node", NameSyntax.SIDE, "The nodes and client groups to isolate.")
                                     .required()
                                     .withSynonyms("nodes"),
                             LinkEffects.PARTITION_EFFECT,
@@ -62,7 +74,7 @@ public record NetworkPartitionFault(
                     "blocks all links between two groups of nodes",
                     "{side: [1, 101], effect: stall, direction: out, links: controller}",
                     MappingSyntax.withShorthand(
-                            key("side", NameSyntax.NODES, "The nodes on one side.")
+                            key("side", NameSyntax.SIDE, "The nodes and client groups on one side.")
                                     .required()
                                     .withSynonyms("nodes"),
                             LinkEffects.PARTITION_EFFECT,
@@ -90,6 +102,22 @@ public record NetworkPartitionFault(
         BOTH
     }
 
+    public NetworkPartitionFault {
+        clientGroups = List.copyOf(clientGroups);
+    }
+
+    /** Creates a fault without client groups on its side. */
+    public NetworkPartitionFault(
+            Shape shape, Selector group, LinkEffect effect, boolean clients, Flow flow, LinkGroup links) {
+        this(shape, group, effect, clients, flow, links, List.of());
+    }
+
+    /** Returns a fault that separates some nodes and client groups from all other nodes and clients. */
+    public static NetworkPartitionFault split(Selector nodes, List<String> clientGroups, LinkEffect effect) {
+        Selector side = new Selector.All(nodes.parts());
+        return new NetworkPartitionFault(Shape.HALVES, side, effect, false, Flow.BOTH, LinkGroup.NODES, clientGroups);
+    }
+
     /** Returns a fault that isolates nodes from all other nodes in both directions. */
     public static NetworkPartitionFault isolate(Selector nodes, LinkEffect effect, boolean clients) {
         return new NetworkPartitionFault(Shape.ISOLATE, nodes, effect, clients, Flow.BOTH, LinkGroup.NODES);
@@ -101,20 +129,26 @@ public record NetworkPartitionFault(
             throw entries.required("links")
                     .error("cannot be combined with 'clients'; only one of them may select the links");
         }
-        return read(Shape.ISOLATE, names.nodes(entries.required("node")), clients, entries);
+        return read(Shape.ISOLATE, entries.required("node"), clients, entries, names);
     }
 
     private static Fault readHalves(Entries entries, ClusterNames names) {
-        return read(Shape.HALVES, names.nodes(entries.required("side")), false, entries);
+        return read(Shape.HALVES, entries.required("side"), false, entries, names);
     }
 
-    private static Fault read(Shape shape, Selector group, boolean clients, Entries entries) {
+    private static Fault read(Shape shape, YamlValue side, boolean clients, Entries entries, ClusterNames names) {
+        Selector group = names.nodesOfSide(side);
+        List<String> clientGroups = names.clientGroups(side);
+        LinkGroup links = LinkGroup.of(entries);
+        if (!clientGroups.isEmpty() && links != LinkGroup.NODES && links != LinkGroup.CLIENT) {
+            throw entries.required("links").error("excludes the links of the client groups on this side");
+        }
         LinkEffect effect = LinkEffects.partitionEffect(entries);
         Flow flow = entries.constant("direction", Flow.class);
         if (flow != Flow.BOTH) {
             LinkEffects.requireOneWay(effect, entries);
         }
-        return new NetworkPartitionFault(shape, group, effect, clients, flow, LinkGroup.of(entries));
+        return new NetworkPartitionFault(shape, group, effect, clients, flow, links, clientGroups);
     }
 
     @Override
@@ -127,7 +161,13 @@ public record NetworkPartitionFault(
 
     @Override
     public Object yaml() {
-        Optional<Object> nodes = Optional.of(group.yaml());
+        Optional<Object> nodes = Optional.of(
+                clientGroups.isEmpty()
+                        ? group.yaml()
+                        : Stream.concat(
+                                        group.parts().stream().map(Selector::yaml),
+                                        clientGroups.stream().map(NameSyntax::clientGroup))
+                                .toList());
         return YamlMapping.of(
                 "node", nodes.filter(any -> shape == Shape.ISOLATE),
                 "side", nodes.filter(any -> shape == Shape.HALVES),
@@ -139,15 +179,23 @@ public record NetworkPartitionFault(
 
     @Override
     public Fault mapSelectors(UnaryOperator<Selector> replacement) {
-        return new NetworkPartitionFault(shape, replacement.apply(group), effect, clients, flow, links);
+        Selector nodes = hasNodes() ? replacement.apply(group) : group;
+        return new NetworkPartitionFault(shape, nodes, effect, clients, flow, links, clientGroups);
+    }
+
+    private boolean hasNodes() {
+        return !group.parts().isEmpty();
     }
 
     @Override
     public Optional<Fault> onClientLinks() {
+        if (links == LinkGroup.CLIENT || !hasNodes()) {
+            return Optional.of(this);
+        }
         return Optional.of(
-                links == LinkGroup.CLIENT
-                        ? this
-                        : new NetworkPartitionFault(Shape.ISOLATE, group, effect, true, flow, LinkGroup.NODES));
+                clientGroups.isEmpty()
+                        ? new NetworkPartitionFault(Shape.ISOLATE, group, effect, true, flow, LinkGroup.NODES)
+                        : new NetworkPartitionFault(shape, group, effect, false, flow, LinkGroup.CLIENT, clientGroups));
     }
 
     /** The group of {@code halves} is not unreachable: it may be the majority, which continues to work. */
@@ -157,14 +205,16 @@ public record NetworkPartitionFault(
         return new Declaration(
                 LinkInjection.requirements(this, links == LinkGroup.QUORUM),
                 LinkInjection.possibleEffects(effect)
-                        .withIf(shape == Shape.ISOLATE, new PossibleEffects.Unreachable(group))
+                        .withIf(shape == Shape.ISOLATE && hasNodes(), new PossibleEffects.Unreachable(group))
                         .withIf(!aim.isEmpty(), new PossibleEffects.Traffic(aim)),
                 List.of());
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        Set<String> inside = context.machines(group);
+        Set<String> inside = new HashSet<>(context.machines(group));
+        clientGroups.stream().map(ClientGroupNames::end).forEach(inside::add);
+        boolean onClients = clients || !clientGroups.isEmpty();
         return LinkInjection.networkPartition(
                 context,
                 (receiver, sender) -> switch (flow) {
@@ -172,7 +222,7 @@ public record NetworkPartitionFault(
                     case OUT -> !inside.contains(receiver) && inside.contains(sender);
                     case BOTH -> inside.contains(receiver) != inside.contains(sender);
                 },
-                link -> links.contains(link) || (clients && LinkGroup.CLIENT.contains(link)),
+                link -> links.contains(link) || (onClients && LinkGroup.CLIENT.contains(link)),
                 effect);
     }
 }

@@ -77,6 +77,8 @@ final class ScheduledFault {
     /** The time from the injection until the heal was due. Only the fault's thread uses it. */
     private Optional<Duration> asked = Optional.empty();
 
+    private Optional<FaultEvent.Overrun> overrun = Optional.empty();
+
     private @Nullable Prepared prepared;
     private List<String> targets = List.of();
     private Duration started = Duration.ZERO;
@@ -222,12 +224,13 @@ final class ScheduledFault {
         asked = Optional.of(ObjectUtils.min(end, clock.now()).minus(active));
     }
 
-    /** Warns if injecting and healing have made the fault last much longer than the scenario says. */
+    /** Warns if injecting and healing have prolonged the fault. The checker decides whether the run can pass. */
     private void noteOverrun(Duration planned) {
         Duration lasted = clock.now().minus(started);
         if (lasted.minus(planned).compareTo(ObjectUtils.max(TOLERATED_OVERRUN, planned.dividedBy(2))) > 0) {
             String warning = spec.describe() + " lasted " + DurationText.format(lasted) + " instead of "
                     + DurationText.format(planned) + ", because it could not be injected or healed in time";
+            overrun = Optional.of(new FaultEvent.Overrun(planned.toMillis(), lasted.toMillis()));
             log.note(new NemesisEvent.Note(NemesisEvent.NoteKind.WARNING, List.of(warning)));
         }
     }
@@ -435,6 +438,7 @@ final class ScheduledFault {
                 masked(error).or(() -> unplanned.filter(text -> !spec.optional())),
                 healFailedInCluster ? Optional.of(FaultEvent.ErrorSource.CLUSTER) : Optional.empty(),
                 healInvokedEvent,
+                overrun,
                 spec.atStart()));
         setState(State.ENDED);
     }

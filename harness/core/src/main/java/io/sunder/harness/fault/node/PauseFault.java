@@ -85,6 +85,11 @@ public record PauseFault(Selector nodes) implements Fault {
         }
 
         @Override
+        public boolean healsAtOnce() {
+            return true;
+        }
+
+        @Override
         public void heal() {
             BestEffort.forEach(injected, id -> {
                 if (isPaused(id)) {

@@ -54,6 +54,15 @@ public record FaultChain(List<Step> steps, boolean isLast) {
         return new FaultChain(List.of(), false).and(fault);
     }
 
+    /** Returns a chain that injects a fault several times, for {@code eachMillis} and then as long a pause. */
+    public static FaultChain repeated(Fault fault, int times, int eachMillis) {
+        FaultChain chain = new FaultChain(List.of(), false);
+        for (int done = 0; done < times; done++) {
+            chain = chain.and(fault).lasting(eachMillis).delayed(2 * done * eachMillis);
+        }
+        return chain;
+    }
+
     /** Returns a copy with a further fault. */
     public FaultChain and(Fault fault) {
         Step step = new Step(fault, Optional.empty(), Optional.empty(), Duration.ZERO, false);

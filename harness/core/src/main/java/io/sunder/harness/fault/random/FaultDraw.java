@@ -29,10 +29,14 @@ public class FaultDraw extends RandomDraws {
     public final Selector followers;
     public final Selector controller;
 
+    /** The names of the workload's client groups. */
+    public final List<String> clientGroups;
+
     /** Chooses nodes by their roles for one partition, preferring the leader. Roles are resolved at injection. */
     @SuppressWarnings("this-escape") // the draws use only the fields that are already set
-    public FaultDraw(String partition, RandomDraws draws) {
+    public FaultDraw(String partition, List<String> clientGroups, RandomDraws draws) {
         super(draws.generator());
+        this.clientGroups = List.copyOf(clientGroups);
         this.partition = partition;
 
         leader = role(PartitionRole.LEADER);
@@ -45,8 +49,14 @@ public class FaultDraw extends RandomDraws {
     }
 
     /** Takes one broker as the main target, the leader and the candidate, and the others as its followers. */
-    protected FaultDraw(String partition, List<Integer> brokers, Selector controller, RandomGenerator random) {
+    protected FaultDraw(
+            String partition,
+            List<Integer> brokers,
+            Selector controller,
+            List<String> clientGroups,
+            RandomGenerator random) {
         super(random);
+        this.clientGroups = List.copyOf(clientGroups);
         this.partition = partition;
         this.controller = controller;
         broker = new Selector.ById(brokers.get(0));

@@ -32,6 +32,8 @@ public record NemesisKind(
         LOSES_DATA,
         /** Its faults affect only a follower that is behind, so the schedule makes one fall behind. */
         NEEDS_LAGGING_FOLLOWER,
+        /** Each of its faults is injected several times, briefly. */
+        REPEATS,
         NEEDS_SIMULATION,
         /** Its faults target the instances of an application. */
         NEEDS_INSTANCES

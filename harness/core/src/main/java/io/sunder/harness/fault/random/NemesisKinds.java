@@ -23,6 +23,7 @@ import io.sunder.harness.link.Delay;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.Reset;
+import io.sunder.harness.link.Silence;
 import io.sunder.harness.link.SmallSegments;
 import io.sunder.harness.link.Stall;
 import io.sunder.harness.link.Throttle;
@@ -63,8 +64,13 @@ public final class NemesisKinds {
                     Trait.DISABLES_BROKERS),
             NemesisKind.of(
                     "link",
-                    "disrupts single links, mostly for replication: blackhole, stall, delay, reset, throttle or slice",
+                    "disrupts single links, mostly for replication: blackhole, stall, delay, reset, throttle, slice or silence",
                     List.of(NemesisKinds::anyLinkFault)),
+            NemesisKind.of(
+                    "flap",
+                    "blocks and restores a link of a follower, or of the clients, several times in quick succession",
+                    List.of(NemesisKinds::anyBlockedLink),
+                    Trait.REPEATS),
             NemesisKind.of(
                     "controller",
                     "kills, pauses or isolates the active controller",
@@ -106,24 +112,52 @@ public final class NemesisKinds {
     /** Prefers responses: a lost fetch response holds records that the leader has sent and the follower lacks. */
     public static Fault anyLinkFault(FaultDraw d) {
         Duration latency = d.logUniform(Duration.ofMillis(20), Duration.ofSeconds(2));
+        if (!d.clientGroups.isEmpty() && d.happens(0.25)) {
+            return LinkFault.fromClientGroup(
+                    d.oneOf(new Delay(latency), STALL, CUT), d.elementOf(d.clientGroups), d.leader);
+        }
+        if (d.happens(0.1)) {
+            return silence(d);
+        }
         List<LinkEffect> effects = List.of(
                 BLACKHOLE,
                 STALL,
                 new Delay(latency, latency.dividedBy(4)),
                 new Reset(Duration.ZERO),
-                new Throttle(d.oneOf(5, 20, 100)),
+                new Throttle(d.oneOf(5, 20, 100), d.oneOf(Throttle.Scope.values())),
                 new SmallSegments(64, 32, Duration.ofMillis(1)));
         return new LinkFault(
                 effects.get(d.index(4, 3, 2, 1, 1, 0.5)),
                 List.of(Direction.RESPONSE, Direction.BOTH, Direction.REQUEST).get(d.index(5, 3, 2)),
-                d.happens(0.15)
-                        ? new LinkFault.Between(Optional.empty(), d.leader)
-                        : new LinkFault.Between(Optional.of(d.follower), d.leader));
+                toLeader(d));
     }
 
-    /** Isolates one broker, or a minority of the nodes. */
+    private static LinkFault.Links toLeader(FaultDraw d) {
+        return new LinkFault.Between(d.happens(0.15) ? Optional.empty() : Optional.of(d.follower), d.leader);
+    }
+
+    private static Fault anyBlockedLink(FaultDraw d) {
+        return new LinkFault(d.oneOf(CUT, STALL, BLACKHOLE), Direction.BOTH, toLeader(d));
+    }
+
+    /** Only some connections are ever idle, such as those for heartbeats, so that variant takes all links of a node. */
+    private static Fault silence(FaultDraw d) {
+        return d.happens(0.6) ? new LinkFault(new Silence(Duration.ZERO), Direction.BOTH, toLeader(d)) : idleSilence(d);
+    }
+
+    /** Silences the connections of a broker that have been idle for a moment. */
+    public static Fault idleSilence(FaultDraw d) {
+        LinkFault.Links links =
+                new LinkFault.OfGroup(d.oneOf(LinkGroup.NODES, LinkGroup.CLIENT), Optional.of(d.broker));
+        return new LinkFault(new Silence(Duration.ofMillis(d.oneOf(50, 150))), Direction.BOTH, links);
+    }
+
+    /** Isolates one broker, or a minority of the nodes. A client group may be on the side of the broker. */
     public static Fault anyPartition(FaultDraw d) {
         LinkEffect effect = List.of(STALL, BLACKHOLE, CUT).get(d.index(5, 3, 2));
+        if (!d.clientGroups.isEmpty() && d.happens(0.5)) {
+            return NetworkPartitionFault.split(d.broker, List.of(d.elementOf(d.clientGroups)), effect);
+        }
         return d.happens(0.25)
                 ? halves(new Selector.ByClusterRole(Selector.ClusterRole.MINORITY), effect)
                 : NetworkPartitionFault.isolate(d.broker, effect, d.happens(0.2));

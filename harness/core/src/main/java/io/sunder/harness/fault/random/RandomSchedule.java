@@ -37,6 +37,8 @@ public final class RandomSchedule {
     /** The default interval of a consumer's automatic commits. */
     private static final Duration MAX_EVENT_WAIT = Duration.ofSeconds(5);
 
+    private static final Duration MAX_REPEATED_DURATION = Duration.ofSeconds(1);
+
     private static final int MAX_CONCURRENT_FAULTS = 3;
     private static final double FOLLOW_UP_PROBABILITY = 0.4;
 
@@ -44,6 +46,7 @@ public final class RandomSchedule {
     private static final double MAJORITY_LOSS_PROBABILITY = 0.15;
 
     private final List<String> partitions;
+    private final List<String> clientGroups;
     private final Duration interval;
     private final Duration latestStart;
     private final List<NemesisKind> kinds;
@@ -58,8 +61,14 @@ public final class RandomSchedule {
     private int count;
 
     private RandomSchedule(
-            NemesisSpec nemesis, List<String> partitions, int brokers, Duration timeLimit, RandomGenerator random) {
+            NemesisSpec nemesis,
+            List<String> partitions,
+            List<String> clientGroups,
+            int brokers,
+            Duration timeLimit,
+            RandomGenerator random) {
         this.partitions = List.copyOf(partitions);
+        this.clientGroups = List.copyOf(clientGroups);
         this.interval = nemesis.interval();
         this.latestStart = timeLimit.minus(NemesisSpec.MARGIN);
         this.kinds = nemesis.kinds();
@@ -74,8 +83,13 @@ public final class RandomSchedule {
      * @param timeLimit the duration of the run; it must leave room for faults ({@link NemesisSpec#timeLimitProblem})
      */
     public static List<FaultSpec> draw(
-            NemesisSpec nemesis, List<String> partitions, int brokers, Duration timeLimit, RandomGenerator random) {
-        return new RandomSchedule(nemesis, partitions, brokers, timeLimit, random).draw();
+            NemesisSpec nemesis,
+            List<String> partitions,
+            List<String> clientGroups,
+            int brokers,
+            Duration timeLimit,
+            RandomGenerator random) {
+        return new RandomSchedule(nemesis, partitions, clientGroups, brokers, timeLimit, random).draw();
     }
 
     private List<FaultSpec> draw() {
@@ -121,9 +135,13 @@ public final class RandomSchedule {
 
     private void addFault(Duration at, NemesisKind kind) {
         String partition = draws.elementOf(partitions);
-        FaultChain.Step drawn = draw(kind, partition, draws);
+        FaultChain.Step drawn = draw(kind, partition, clientGroups, draws);
         Fault fault = drawn.fault();
         String id = "n" + ++count;
+        if (kind.has(Trait.REPEATS)) {
+            addRepeated(id, at, fault);
+            return;
+        }
         add(id, drawn.event().map(event -> atEvent(event, at)).orElse(new Anchor.At(at)), at, fault, kind);
         if (kind.has(Trait.NEEDS_LAGGING_FOLLOWER)) {
 
@@ -145,6 +163,19 @@ public final class RandomSchedule {
         }
     }
 
+    /** Adds several short injections of a fault at regular intervals, as many as can start in time. */
+    private void addRepeated(String id, Duration at, Fault fault) {
+        Duration each = draws.logUniform(MIN_DURATION, MAX_REPEATED_DURATION);
+        Duration every = each.plus(draws.logUniform(MIN_DURATION, MAX_REPEATED_DURATION));
+        int times = draws.oneOf(3, 5, 8);
+        Duration start = at;
+        for (int number = 1; number <= times && start.compareTo(latestStart) < 0; number++) {
+            faults.add(new FaultSpec(id + "." + number, new Anchor.At(start), each, fault, true));
+            start = start.plus(every);
+        }
+        healTimes.add(start);
+    }
+
     /**
      * Returns an anchor for the first event from a time on. The application may never cause it, so the wait is bounded.
      */
@@ -164,7 +195,7 @@ public final class RandomSchedule {
         NemesisKind kind = draws.elementOf(kinds);
         Fault fault = kind.onVictim()
                 .map(aimed -> aimed.apply(victim))
-                .orElseGet(() -> draw(kind, partition, draws).fault());
+                .orElseGet(() -> draw(kind, partition, clientGroups, draws).fault());
         Condition trigger = switch (disabled) {
             case LEADER, LAST_IN_ISR -> new Condition.LeaderChanged(partition);
             case FOLLOWER, FOLLOWERS, ISR_FOLLOWER -> new Condition.IsrShrunk(partition);
@@ -188,9 +219,9 @@ public final class RandomSchedule {
     }
 
     /** Draws a fault of a kind that affects the partition, given as {@code topic-number}. */
-    static FaultChain.Step draw(NemesisKind kind, String partition, RandomDraws draws) {
+    static FaultChain.Step draw(NemesisKind kind, String partition, List<String> clientGroups, RandomDraws draws) {
         return draws.elementOf(kind.templates())
-                .apply(new FaultDraw(partition, draws))
+                .apply(new FaultDraw(partition, clientGroups, draws))
                 .steps()
                 .get(0);
     }

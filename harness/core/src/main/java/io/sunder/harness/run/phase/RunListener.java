@@ -41,6 +41,7 @@ public interface RunListener {
      *
      * @param scenario the scenario, including generated random faults
      * @param firstOffsets the end offset of each existing partition before the run
+     * @param clientGroups the bootstrap servers of each client group
      * @param cluster the nodes; change them only through the nemesis, so that the history records it
      * @param roles the current leaders, coordinators and controller
      * @param nemesis injects and heals faults
@@ -51,6 +52,7 @@ public interface RunListener {
     public record LiveRun(
             Scenario scenario,
             Map<String, Long> firstOffsets,
+            Map<String, String> clientGroups,
             BrokerCluster cluster,
             Roles roles,
             FaultScheduler nemesis,

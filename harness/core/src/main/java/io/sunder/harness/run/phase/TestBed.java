@@ -124,7 +124,7 @@ public final class TestBed implements AutoCloseable {
                 run.directory().path(),
                 run.scenario().seed(),
                 run.scenario().faults().stream().anyMatch(FaultSpec::atStart),
-                run.scenario().instances() > 0,
+                run.scenario().instances() > 0 || !run.scenario().clientGroups().isEmpty(),
                 run.console(),
                 cluster -> {
                     cluster.disableShutdownHook();
@@ -141,6 +141,7 @@ public final class TestBed implements AutoCloseable {
         mesh.add(cluster.links());
         instanceLinks.add(run.scenario().instances());
         registerSocketBuffers(Map.of());
+        instanceLinks.addClientGroups(run.scenario().clientGroups());
         if (run.scenario().limits().traceMb() > 0) {
             trace.start(
                     mesh,

@@ -236,7 +236,7 @@ public final class WorkloadPhase {
                 bed.brokers().endpoints());
         return new RunningWorkload(
                 settings,
-                addresses.from(firstOffsets),
+                addresses.from(firstOffsets, bed.instanceLinks().clientGroups()),
                 topics.current(),
                 journal.recorder(),
                 scenario.seed(),
@@ -260,7 +260,15 @@ public final class WorkloadPhase {
 
     private LiveRun liveRun(FaultScheduler nemesis, RunSignals signals) {
         return new LiveRun(
-                scenario, firstOffsets, bed.cluster(), roles, nemesis, signals, observer, journal.recorder());
+                scenario,
+                firstOffsets,
+                bed.instanceLinks().clientGroups(),
+                bed.cluster(),
+                roles,
+                nemesis,
+                signals,
+                observer,
+                journal.recorder());
     }
 
     /** Shows the live status until the listener ends the run or a stop is requested. */

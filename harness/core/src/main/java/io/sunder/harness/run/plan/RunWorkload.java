@@ -75,6 +75,7 @@ public final class RunWorkload {
                 scenario.topics().stream()
                         .filter(topic -> TopicRules.isCompacted(topic, scenario))
                         .map(TopicSpec::name)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                Map.of());
     }
 }

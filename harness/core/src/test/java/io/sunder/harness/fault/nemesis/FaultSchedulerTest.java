@@ -141,6 +141,9 @@ class FaultSchedulerTest {
         clock.runUntilMs(30_000);
 
         assertEquals(Collections.nCopies(warnings, "warning"), notes);
+        assertEquals(
+                warnings == 0 ? null : Map.of("asked-ms", askedMs, "lasted-ms", askedMs + healMs),
+                value("f1 end").get("overrun"));
     }
 
     @Test

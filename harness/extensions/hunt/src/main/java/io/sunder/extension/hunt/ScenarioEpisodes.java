@@ -225,7 +225,7 @@ final class ScenarioEpisodes implements Episodes {
     private List<Step> steps(FaultTemplate template, long seed) {
         RandomDraws draws = new RandomDraws(Clock.system().random(seed, 0));
         return template.chain()
-                .apply(new EpisodeDraw(draws.elementOf(partitions), draws))
+                .apply(new EpisodeDraw(draws.elementOf(partitions), base.clientGroups(), draws))
                 .steps();
     }
 

@@ -2,19 +2,27 @@ package io.sunder.extension.hunt.feature;
 
 import static io.sunder.extension.hunt.feature.Feature.Scope.CLIENTS;
 import static io.sunder.extension.hunt.feature.Feature.Scope.CLUSTER;
+import static io.sunder.extension.hunt.template.EpisodeProperty.CLIENT_GROUPS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.LONG_TIMEOUTS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SHORT_REPLICA_LAG;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SIMULATION;
+import static io.sunder.extension.hunt.template.EpisodeProperty.SMALL_SEND_BUFFERS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SPARE_BROKER;
 
+import io.sunder.extension.hunt.template.EpisodeDraw;
 import io.sunder.harness.broker.KafkaConfiguration;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.fault.random.RandomDraws;
+import io.sunder.workloads.workload.ClientGroups;
+import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -46,7 +54,14 @@ final class ProductionFeatures {
             Feature.of(CLUSTER, "racks", 4, (episode, draws) -> episode.addSecondBrokerToEachRack())
                     .excluding("Both define broker 4.", SPARE_BROKER)
                     .onlyOn(KAFKA),
-            Feature.of(CLIENTS, "lagging-consumers", 15, ProductionFeatures::laggingConsumers));
+            Feature.of(CLIENTS, "lagging-consumers", 15, ProductionFeatures::laggingConsumers),
+            Feature.of(
+                            CLIENTS,
+                            "client-groups",
+                            15,
+                            (episode, draws) -> episode.changeWorkload(ProductionFeatures::grouped))
+                    .excluding("These episodes have too few clients for two groups.", SMALL_SEND_BUFFERS)
+                    .providing(CLIENT_GROUPS));
 
     private ProductionFeatures() {}
 
@@ -60,6 +75,18 @@ final class ProductionFeatures {
             episode.nodeProperty("broker.session.timeout.ms", draws.oneOf(900, 5_000, 5_000))
                     .nodeProperty("replica.lag.time.max.ms", draws.oneOf(1_000, 5_000, 5_000));
         }
+    }
+
+    /** Deals out one client of each kind to each group, as far as the workload has them. */
+    private static WorkloadSettings grouped(WorkloadSettings load) {
+        SortedMap<String, Map<String, Integer>> sizes = new TreeMap<>();
+        for (Setting<Integer> kind : WorkloadSettings.clientKinds()) {
+            EpisodeDraw.CLIENT_GROUPS.stream()
+                    .limit(load.has(kind) ? load.get(kind) : 0)
+                    .forEach(group ->
+                            sizes.computeIfAbsent(group, _ -> new TreeMap<>()).put(kind.key(), 1));
+        }
+        return load.with(Workload.CLIENT_GROUPS, new ClientGroups(sizes));
     }
 
     /** They read old segments while the faults truncate and move the log. */

@@ -14,6 +14,9 @@ public final class EpisodeDraw extends FaultDraw {
     public static final List<List<Integer>> BROKER_ORDERS = List.of(
             List.of(1, 2, 3), List.of(1, 3, 2), List.of(2, 1, 3), List.of(2, 3, 1), List.of(3, 1, 2), List.of(3, 2, 1));
 
+    /** The client groups of an episode that has any. */
+    public static final List<String> CLIENT_GROUPS = List.of("east", "west");
+
     /** The numbers of three partitions with different leaders, which the elections in the background mostly spare. */
     static final List<Integer> QUIET_PARTITIONS = List.of(0, 3, 4);
 
@@ -21,8 +24,8 @@ public final class EpisodeDraw extends FaultDraw {
     private final Supplier<InitialSettings> settings;
 
     /** Chooses nodes by their roles for one partition of a user's scenario. */
-    public EpisodeDraw(String partition, RandomDraws draws) {
-        super(partition, draws);
+    public EpisodeDraw(String partition, List<String> clientGroups, RandomDraws draws) {
+        super(partition, clientGroups, draws);
         episode = Set.of();
         settings = () -> {
             throw new IllegalStateException("a hunt with a scenario changes no settings");
@@ -46,6 +49,7 @@ public final class EpisodeDraw extends FaultDraw {
                 episode.contains(EpisodeProperty.QUORUM)
                         ? new Selector.ByClusterRole(Selector.ClusterRole.CONTROLLER)
                         : new Selector.ById(101),
+                episode.contains(EpisodeProperty.CLIENT_GROUPS) ? CLIENT_GROUPS : List.of(),
                 random);
         this.episode = Set.copyOf(episode);
         this.settings = settings;

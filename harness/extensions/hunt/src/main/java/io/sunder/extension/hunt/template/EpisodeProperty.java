@@ -110,6 +110,8 @@ public enum EpisodeProperty {
     /** The producers' requests are larger than the buffers of their sockets. */
     SMALL_SEND_BUFFERS,
 
+    /** Some clients are in the {@link EpisodeDraw#CLIENT_GROUPS}. */
+    CLIENT_GROUPS,
     /** The topic commits records that only its leader has. */
     SMALL_ISR,
 

@@ -167,6 +167,7 @@ public final class FaultTemplates {
     public static final List<FaultTemplate> ALL = Stream.of(
                     GENERAL, // one line for each area
                     ClientTemplates.ALL,
+                    NetworkTemplates.ALL,
                     TopicChangeTemplates.ALL, //
                     DiskTemplates.ALL,
                     EventTemplates.ALL, //
