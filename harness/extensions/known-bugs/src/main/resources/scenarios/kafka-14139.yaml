@@ -14,7 +14,7 @@ faults:
   - {id: fenced, when: {acked: 30}, hold: {from: 2, to: controller, api: BrokerHeartbeat, message: request, count: all}, for: 5s}
   - {id: rejoin-held, when: {event: {is: isr-expand-request, broker: 2}}, hold: {from: 1, to: controller, api: AlterPartition, message: request, count: all}, for: 25s}
   - {id: disk-lost, when: {witnessed: rejoin-held}, wipe: 2, restart-after: 1s}
-  - {id: stays-empty, when: {witnessed: rejoin-held}, stall: 2-to-1, for: 32s}
+  - {id: stays-empty, when: {witnessed: rejoin-held}, hold: {from: 2, to: 1, api: Fetch, message: request, count: all}, for: 32s}
   - {id: leader-dies, after: {fault: rejoin-held, delay: 1s}, kill: 1, restart-after: 5s}
 seed: 1
 reproduces:

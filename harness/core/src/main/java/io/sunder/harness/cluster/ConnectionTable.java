@@ -1,11 +1,11 @@
 package io.sunder.harness.cluster;
 
 import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.proxy.KernelSockets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -13,7 +13,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,8 +134,7 @@ public final class ConnectionTable {
     }
 
     /**
-     * Parses {@code /proc/net/tcp} and {@code tcp6}. An address consists of hexadecimal 32-bit words in native byte
-     * order, a colon and the port.
+     * Parses {@code /proc/net/tcp} and {@code tcp6}.
      *
      * @return the established connections by socket inode; all other lines are skipped
      */
@@ -147,20 +145,12 @@ public final class ConnectionTable {
             if (fields.length > INODE && fields[STATE].equals(ESTABLISHED)) {
                 found.put(
                         Long.parseLong(fields[INODE]),
-                        new TcpConnection(hexAddress(fields[LOCAL], order), hexAddress(fields[REMOTE], order)));
+                        new TcpConnection(
+                                KernelSockets.address(fields[LOCAL], order),
+                                KernelSockets.address(fields[REMOTE], order)));
             }
         }
         return found;
-    }
-
-    private static InetSocketAddress hexAddress(String text, ByteOrder order) {
-        int colon = text.indexOf(':');
-        ByteBuffer bytes = ByteBuffer.allocate(colon / 2).order(order);
-        for (int word = 0; word < colon; word += 8) {
-            bytes.putInt(HexFormat.fromHexDigits(text, word, word + 8));
-        }
-        int port = Integer.parseInt(text.substring(colon + 1), 16);
-        return new InetSocketAddress(Addresses.fromBytes(bytes.array()), port);
     }
 
     /**

@@ -4,10 +4,12 @@ import io.sunder.harness.proxy.flow.EngineMetrics;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongBiFunction;
+import java.util.stream.Stream;
 
 /** An effect on a link, which this class applies, measures and heals. Thread-safe: the link's lock guards its state. */
 public final class AppliedEffect implements AutoCloseable {
@@ -21,6 +23,10 @@ public final class AppliedEffect implements AutoCloseable {
 
     private final Set<String> toxics = new LinkedHashSet<>();
 
+    /** The toxics that act on connection attempts. They are always the engine's, and count no bytes. */
+    private final Set<String> synToxics = new LinkedHashSet<>();
+
+    private String prefix = "";
     private EngineMetrics afterApply = EngineMetrics.NONE;
 
     private boolean disabling;
@@ -41,7 +47,7 @@ public final class AppliedEffect implements AutoCloseable {
     void apply() throws IOException {
         synchronized (link) {
             EngineMetrics before = link.metrics();
-            String prefix = effect.kind() + "-" + link.nextEffect() + "-";
+            prefix = effect.kind() + "-" + link.nextEffect() + "-";
             for (String stream : direction.streams()) {
                 // Record the name first: the engine may add the toxic even if its response is lost.
                 toxics.add(prefix + stream);
@@ -56,8 +62,37 @@ public final class AppliedEffect implements AutoCloseable {
                 disabling = true;
                 link.disable(before);
             }
+            if (effect.forwardsNothing() && direction != Direction.RESPONSE) {
+                dropSyns();
+            }
             afterApply = link.metrics();
             requireReadable();
+        }
+    }
+
+    private void dropSyns() throws IOException {
+        addSynToxic(new LinkEffect.LinkToxic("drop_syn", Map.of("after", prefix)));
+    }
+
+    private void addSynToxic(LinkEffect.LinkToxic toxic) throws IOException {
+        if (synToxics.add(prefix + toxic.type())) {
+            link.add(prefix + toxic.type(), "upstream", toxic);
+        }
+    }
+
+    /**
+     * Makes connection attempts hang even if the effect blocks only responses, as when all packets in that direction
+     * are lost. Otherwise, requests keep arriving on new connections.
+     */
+    public void blockHandshakes() {
+        synchronized (link) {
+            try {
+                if (effect.forwardsNothing()) {
+                    dropSyns();
+                }
+            } catch (IOException e) {
+                throw new LinkException("cannot apply " + this, e);
+            }
         }
     }
 
@@ -79,6 +114,7 @@ public final class AppliedEffect implements AutoCloseable {
         synchronized (link) {
             if (disabling && witness().isEmpty()) {
                 try {
+                    addSynToxic(new LinkEffect.LinkToxic("answer_syn", Map.of()));
                     link.enable();
                 } catch (IOException e) {
                     throw new LinkException("cannot apply " + this, e);
@@ -117,10 +153,13 @@ public final class AppliedEffect implements AutoCloseable {
     }
 
     private void undo() throws IOException {
+        // First, because clients reconnect at once if the removal of a toxic closes their connections.
+        link.remove(synToxics);
         if (toxiproxy.isPresent()) {
             toxiproxy.get().remove(toxics);
         }
         link.remove(toxics);
+
         if (disabling) {
             link.enable();
             disabling = false;
@@ -142,7 +181,16 @@ public final class AppliedEffect implements AutoCloseable {
     }
 
     private Optional<String> currentWitness() throws IOException {
-        Optional<String> witness = effect.witness(impact(link.metrics()), direction);
+        EngineMetrics now = link.metrics();
+        long hung = synToxics.stream()
+                .mapToLong(toxic -> now.toxic(link.name(), toxic, "affected_connections_total"))
+                .sum();
+        Optional<String> witness = Stream.of(
+                        effect.witness(impact(now), direction),
+                        Impact.ifAny(
+                                hung, hung + (hung == 1 ? " connection attempt" : " connection attempts") + " hung"))
+                .flatMap(Optional::stream)
+                .reduce((bytes, attempts) -> bytes + ", " + attempts);
         // Someone may have removed the toxics through Toxiproxy's API.
         return witness.isPresent() && toxiproxy.isPresent() && !toxiproxy.get().hasAll(toxics)
                 ? Optional.empty()

@@ -1,11 +1,10 @@
 package io.sunder.harness.link;
 
 import io.sunder.harness.proxy.EngineAddress;
+import io.sunder.harness.proxy.HangingAttempts;
 import io.sunder.harness.proxy.ToxiproxyServer;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +25,12 @@ record Engines(
 
     /** Starts an engine in this process. */
     static Engines embedded(long seed) {
+        return embedded(seed, HangingAttempts.ofKernel());
+    }
+
+    static Engines embedded(long seed, Optional<HangingAttempts> attempts) {
         try {
-            ToxiproxyServer server =
-                    ToxiproxyServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), seed);
+            ToxiproxyServer server = ToxiproxyServer.start(seed, attempts);
             EngineApi engine = new EngineApi(server);
             return new Engines(List.of(engine), link -> engine, Optional.empty(), server::close);
         } catch (IOException e) {

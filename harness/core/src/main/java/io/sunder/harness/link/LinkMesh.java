@@ -2,6 +2,7 @@ package io.sunder.harness.link;
 
 import eu.rekawek.toxiproxy.Proxy;
 import io.sunder.harness.proxy.EngineAddress;
+import io.sunder.harness.proxy.HangingAttempts;
 import io.sunder.harness.proxy.frame.CaptureSource;
 import io.sunder.harness.proxy.frame.FrameCapture;
 import io.sunder.histories.history.PartitionName;
@@ -63,6 +64,11 @@ public final class LinkMesh implements AutoCloseable {
     /** Like {@link #embedded()}, with the given random seed for jitter and slice sizes. */
     public static LinkMesh embedded(long seed) {
         return new LinkMesh(Engines.embedded(seed));
+    }
+
+    /** Like {@link #embedded(long)}, on a simulated network. */
+    public static LinkMesh embedded(long seed, HangingAttempts attempts) {
+        return new LinkMesh(Engines.embedded(seed, Optional.of(attempts)));
     }
 
     /**

@@ -14,7 +14,12 @@ public record LinkedCluster(BrokerCluster cluster, LinkMesh mesh, Optional<Strin
 
     /** Creates a cluster whose link engine runs in this JVM. */
     public static LinkedCluster withLocalLinks(ClusterRequest request, Function<LinkMesh, BrokerCluster> factory) {
-        LinkMesh mesh = request.engine().mesh(request.seed());
+        return withLinks(request, request.engine().mesh(request.seed()), factory);
+    }
+
+    /** Creates a cluster that owns the given mesh. */
+    public static LinkedCluster withLinks(
+            ClusterRequest request, LinkMesh mesh, Function<LinkMesh, BrokerCluster> factory) {
         try {
             BrokerCluster cluster = factory.apply(mesh);
             request.onCreated().accept(cluster);

@@ -63,8 +63,9 @@ class WitnessOnToxiproxyTest {
 
     @Test
     void aStallReportsTheBytesOfASenderThatGaveUp() throws IOException {
-        AppliedEffect stall = link.apply(new Stall(), Direction.BOTH);
-        try (Socket socket = link.connect()) {
+        AppliedEffect stall;
+        try (Socket socket = link.establish()) {
+            stall = link.apply(new Stall(), Direction.BOTH);
             EchoLink.send(socket, "a dozen byte");
         }
 

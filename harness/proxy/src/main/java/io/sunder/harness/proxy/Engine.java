@@ -8,21 +8,29 @@ import io.sunder.harness.proxy.flow.SharedWires;
 import io.sunder.harness.proxy.flow.Toxic;
 import io.sunder.harness.proxy.flow.TrafficCounters;
 import io.sunder.harness.proxy.frame.FrameCapture;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The proxies of a server, and their shared event loops, traffic counters and random seeds. Methods that access proxies
  * must run on the control thread; the others are thread-safe.
  */
 final class Engine {
+    private static final long WATCH_INTERVAL_MS = 50;
+
     private final EventLoopGroup loops;
+    private final Executor control;
+    private final Optional<HangingAttempts> attempts;
     private final SplittableRandom seeds;
     private final BindScope bindScope;
     private final FrameCapture capture = new FrameCapture();
@@ -31,11 +39,15 @@ final class Engine {
     /** Keyed by labels. Counters outlive their proxy. */
     private final Map<Map<String, String>, TrafficCounters> counters = new ConcurrentHashMap<>();
 
+    private boolean watching;
+
     /** The definition of a proxy in an API request. */
     record ProxySpec(String name, String listen, String upstream, boolean enabled) {}
 
-    Engine(EventLoopGroup loops, long seed, BindScope bindScope) {
+    Engine(EventLoopGroup loops, Executor control, long seed, BindScope bindScope, Optional<HangingAttempts> attempts) {
         this.loops = loops;
+        this.control = control;
+        this.attempts = attempts;
         this.seeds = new SplittableRandom(seed);
         this.bindScope = bindScope;
     }
@@ -67,7 +79,42 @@ final class Engine {
                 Map.of("proxy", proxy, "listener", listener, "upstream", upstream), TrafficCounters::new);
     }
 
+    /**
+     * Watches connection attempts for as long as a proxy drops SYNs. Returns false if they cannot hang on this system.
+     */
+    boolean watchAttempts() {
+        if (attempts.isPresent() && !watching) {
+            watching = true;
+            var unused = loops.schedule(() -> control.execute(this::watch), WATCH_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        }
+        return attempts.isPresent();
+    }
+
+    private void watch() {
+        watching = false;
+        countAttempts();
+        for (Proxy proxy : proxies.values()) {
+            try {
+                proxy.reconcileHandshakes();
+            } catch (ApiException e) {
+                // The next round tries again. So does the toxic's removal, which reports the error.
+            }
+        }
+    }
+
+    private void countAttempts() {
+        try {
+            if (attempts.isPresent() && proxies.values().stream().anyMatch(Proxy::dropsSyns)) {
+                List<HangingAttempts.Attempt> hanging = attempts.get().read();
+                proxies.values().forEach(proxy -> proxy.count(hanging));
+            }
+        } catch (IOException e) {
+            // An attempt that was not seen is no evidence.
+        }
+    }
+
     EngineMetrics metrics() {
+        countAttempts();
         List<EngineMetrics.Sample> samples = new ArrayList<>();
         counters.values().forEach(each -> samples.addAll(each.samples()));
         for (Proxy proxy : proxies.values()) {

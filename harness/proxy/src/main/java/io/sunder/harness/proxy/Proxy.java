@@ -7,6 +7,7 @@ import io.sunder.harness.proxy.flow.ProxiedConnection;
 import io.sunder.harness.proxy.flow.SharedWires;
 import io.sunder.harness.proxy.flow.Toxic;
 import io.sunder.harness.proxy.frame.FrameCapture;
+import io.sunder.harness.proxy.toxic.DropSynToxic;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Proxy implements ProxiedConnection.Route {
     private final Engine engine;
     private final String name;
+    private final Handshakes handshakes = new Handshakes();
     private String listen;
     private String upstream;
     private @Nullable ProxyListener listener;
@@ -112,8 +114,9 @@ final class Proxy implements ProxiedConnection.Route {
     void start() throws ApiException {
         if (listener == null) {
             ProxyListener opened = ProxyListener.open(engine, this, listen, upstream);
-            listen = opened.address();
+            listen = HostPort.of(opened.address()).toString();
             listener = opened;
+            reconcileHandshakes();
         }
     }
 
@@ -185,6 +188,27 @@ final class Proxy implements ProxiedConnection.Route {
         toxics = List.copyOf(edited);
         if (listener != null) {
             listener.onEachConnection(ProxiedConnection::reconcile);
+        }
+        reconcileHandshakes();
+    }
+
+    /** Returns whether the proxy listens, and has a toxic that makes connection attempts hang. */
+    boolean dropsSyns() {
+        return listener != null && toxics.stream().anyMatch(toxic -> toxic.attributes() instanceof DropSynToxic);
+    }
+
+    /** Makes the listener answer connection attempts or not, as the toxics demand. */
+    void reconcileHandshakes() throws ApiException {
+        if (listener != null) {
+            boolean watched = dropsSyns() && engine.watchAttempts();
+            listener.setAnswering(!watched || !Handshakes.areDropped(toxics, listener.address()));
+        }
+    }
+
+    /** Counts those of the hanging attempts that are for this proxy. */
+    void count(List<HangingAttempts.Attempt> attempts) {
+        if (listener != null) {
+            handshakes.count(toxics, listener.address(), attempts);
         }
     }
 }

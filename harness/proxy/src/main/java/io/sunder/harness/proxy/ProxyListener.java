@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.sunder.harness.proxy.flow.ApiException;
 import io.sunder.harness.proxy.flow.HostPort;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.StandardSocketOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -38,17 +40,18 @@ final class ProxyListener {
 
     private final Set<ProxiedConnection> connections = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
+    private final ServerBootstrap bootstrap;
+    private InetSocketAddress address;
+
+    /** The socket that accepts connections; null while {@link #backlog} stands in its place. */
     private @Nullable Channel channel;
-    private String address = "";
+
+    private @Nullable FullBacklog backlog;
     private @Nullable TrafficCounters counters;
 
-    private ProxyListener() {}
-
-    /** Binds the address; throws {@link ApiException} if it is in use or outside the engine's bind scope. */
-    static ProxyListener open(Engine engine, Proxy proxy, String listen, String upstream) throws ApiException {
-        InetSocketAddress bindAddress = parse(listen).bindAddress(engine.bindScope());
-        ProxyListener listener = new ProxyListener();
-        ServerBootstrap bootstrap = new ServerBootstrap()
+    private ProxyListener(Engine engine, Proxy proxy, InetSocketAddress address, String upstream) {
+        this.address = address;
+        this.bootstrap = new ServerBootstrap()
                 .group(engine.loops())
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_REUSEADDR, true)
@@ -60,21 +63,48 @@ final class ProxyListener {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel client) {
-                        listener.accept(engine, proxy, upstream, (DuplexChannel) client);
+                        accept(engine, proxy, upstream, (DuplexChannel) client);
                     }
                 });
-        ChannelFuture bound = bootstrap.bind(bindAddress).awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            throw new ApiException(
-                    SERVER_ERROR, "listen tcp " + HostPort.of(bindAddress) + ": " + reason(bound.cause()));
-        }
-        listener.address =
-                HostPort.of((InetSocketAddress) bound.channel().localAddress()).toString();
-        listener.channel = bound.channel();
-        listener.counters = engine.counters(proxy.name(), listener.address, upstream);
+    }
+
+    /** Binds the address; throws {@link ApiException} if it is in use or outside the engine's bind scope. */
+    static ProxyListener open(Engine engine, Proxy proxy, String listen, String upstream) throws ApiException {
+        ProxyListener listener =
+                new ProxyListener(engine, proxy, parse(listen).bindAddress(engine.bindScope()), upstream);
+        Channel bound = listener.bind(listener.bootstrap);
+        listener.address = (InetSocketAddress) bound.localAddress();
+        listener.counters =
+                engine.counters(proxy.name(), HostPort.of(listener.address).toString(), upstream);
         // Accept connections only now, because their counters are labelled with the bound address.
-        bound.channel().config().setAutoRead(true);
+        bound.config().setAutoRead(true);
         return listener;
+    }
+
+    private Channel bind(ServerBootstrap options) throws ApiException {
+        ChannelFuture bound = options.bind(address).awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw cannotListen(bound.cause());
+        }
+        channel = bound.channel();
+        return bound.channel();
+    }
+
+    /** Sets whether connection attempts are answered or hang. Open connections are unaffected. Idempotent. */
+    void setAnswering(boolean answering) throws ApiException {
+        try {
+            if (answering && channel == null) {
+                bind(bootstrap.clone().option(NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT), true))
+                        .config()
+                        .setAutoRead(true);
+                closeBacklog();
+            } else if (!answering && backlog == null) {
+                closeChannel();
+                backlog = FullBacklog.open(address);
+            }
+        } catch (IOException e) {
+            throw cannotListen(e);
+        }
     }
 
     private static HostPort parse(String listen) throws ApiException {
@@ -85,12 +115,15 @@ final class ProxyListener {
         }
     }
 
-    private static String reason(Throwable cause) {
+    private ApiException cannotListen(Throwable cause) {
         String text = String.valueOf(cause.getMessage());
-        return text.contains("in use") ? "bind: address already in use" : "bind: " + text;
+        return new ApiException(
+                SERVER_ERROR,
+                "listen tcp " + HostPort.of(address) + ": bind: "
+                        + (text.contains("in use") ? "address already in use" : text));
     }
 
-    String address() {
+    InetSocketAddress address() {
         return address;
     }
 
@@ -150,14 +183,30 @@ final class ProxyListener {
         }
     }
 
+    private void closeChannel() {
+        if (channel != null) {
+            channel.close().awaitUninterruptibly();
+            channel = null;
+            awaitReleased(address);
+        }
+    }
+
+    private void closeBacklog() throws ApiException {
+        FullBacklog open = backlog;
+        backlog = null;
+        try {
+            if (open != null) {
+                open.close();
+            }
+        } catch (IOException e) {
+            throw new ApiException(SERVER_ERROR, "close tcp: " + e.getMessage());
+        }
+    }
+
     /** Stops listening and closes all connections. */
     void close() throws ApiException {
-        Channel open = channel;
-        if (open != null) {
-            SocketAddress bound = open.localAddress();
-            open.close().awaitUninterruptibly();
-            awaitReleased(bound);
-        }
+        closeChannel();
+        closeBacklog();
         closed = true;
         onEachConnection(ProxiedConnection::cut);
     }

@@ -16,7 +16,9 @@ import io.sunder.harness.proxy.flow.BindScope;
 import io.sunder.harness.proxy.flow.EngineMetrics;
 import io.sunder.harness.proxy.frame.FrameCapture;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,13 +42,14 @@ public final class ToxiproxyServer implements AutoCloseable {
     private final String token;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private ToxiproxyServer(InetSocketAddress address, long seed, BindScope bindScope, String token)
+    private ToxiproxyServer(
+            InetSocketAddress address, long seed, BindScope bindScope, String token, Optional<HangingAttempts> attempts)
             throws IOException {
         ApiGuard guard = new ApiGuard(token, bindScope);
         this.token = token;
         this.loops = startLoops();
         this.control = Executors.newSingleThreadExecutor(ToxiproxyServer::controlThread);
-        this.engine = new Engine(loops, seed, bindScope);
+        this.engine = new Engine(loops, control, seed, bindScope, attempts);
         ChannelFuture bound = apiBootstrap(guard).bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             control.shutdown();
@@ -76,7 +79,13 @@ public final class ToxiproxyServer implements AutoCloseable {
         if (bindScope == BindScope.LOOPBACK && !loopback) {
             throw new IOException("the link engine's API is served on loopback only, not on " + address);
         }
-        return new ToxiproxyServer(address, seed, bindScope, token);
+        return new ToxiproxyServer(address, seed, bindScope, token, HangingAttempts.ofKernel());
+    }
+
+    /** Starts a server on a free port of loopback, on a network whose hanging attempts are observed as given. */
+    public static ToxiproxyServer start(long seed, Optional<HangingAttempts> attempts) throws IOException {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        return new ToxiproxyServer(address, seed, BindScope.LOOPBACK, EngineAddress.newToken(), attempts);
     }
 
     /**

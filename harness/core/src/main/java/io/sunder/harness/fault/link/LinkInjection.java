@@ -66,6 +66,9 @@ final class LinkInjection implements Injection {
     /** The links that carried that traffic at some time before the heal. */
     private final Set<LinkId> hit = new TreeSet<>();
 
+    /** Whether the fault stands for lost packets, so that no handshake completes if either direction is blocked. */
+    private boolean losesPackets;
+
     private boolean healed;
 
     private LinkInjection(BrokerCluster cluster, LinkMesh mesh, Map<LinkId, Direction> links, LinkEffect effect) {
@@ -134,7 +137,9 @@ final class LinkInjection implements Injection {
                         requests && responses ? Direction.BOTH : requests ? Direction.REQUEST : Direction.RESPONSE);
             }
         }
-        return of(context.cluster(), context.mesh(), links, effect);
+        LinkInjection partition = new LinkInjection(context.cluster(), context.mesh(), links, effect);
+        partition.losesPackets = true;
+        return links.isEmpty() ? Optional.empty() : Optional.of(partition);
     }
 
     private static Optional<Injection> of(
@@ -283,6 +288,9 @@ final class LinkInjection implements Injection {
     public void start() {
         int injection = mesh.nextInjection();
         links.forEach((link, direction) -> mesh.ports(link).forEach(port -> apply(port, direction, injection)));
+        if (losesPackets) {
+            applied.forEach(AppliedEffect::blockHandshakes);
+        }
         if (links.values().stream().anyMatch(effect::disablesProxy) && witness().isEmpty()) {
             applied.forEach(AppliedEffect::observeConnectionAttempts);
         }

@@ -10,6 +10,8 @@ import io.sunder.harness.broker.Capability;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.proxy.HangingAttempts;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.WorkerRuntime;
@@ -17,8 +19,10 @@ import io.sunder.harness.runtime.ClusterRequest;
 import io.sunder.harness.runtime.LinkedCluster;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.simulator.kernel.Isolation;
+import io.sunder.simulator.kernel.Simulation;
 import io.sunder.simulator.kernel.StepReader;
 import io.sunder.simulator.kernel.StepReader.TraceStep;
+import io.sunder.simulator.net.SimulatedNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -50,8 +54,14 @@ public final class SimulationRuntime implements WorkerRuntime {
 
     @Override
     public LinkedCluster create(ClusterRequest request) {
-        return LinkedCluster.withLocalLinks(
-                request, mesh -> SimulatedCluster.create(request.spec(), request.directory()));
+        SimulatedNetwork network = SimulatedNetwork.of(Simulation.current());
+        HangingAttempts attempts = () -> network.unanswered().entrySet().stream()
+                .map(each -> new HangingAttempts.Attempt(each.getKey(), each.getValue()))
+                .toList();
+        return LinkedCluster.withLinks(
+                request,
+                LinkMesh.embedded(request.seed(), attempts),
+                mesh -> SimulatedCluster.create(request.spec(), request.directory()));
     }
 
     @Override

@@ -22,6 +22,8 @@ public final class ToxicTypes {
             Map.entry("limit_data", new LimitDataToxic(0)),
             Map.entry("retransmission", new PacketLossToxic(0)),
             Map.entry("silence", new SilenceToxic(0)),
+            Map.entry("drop_syn", new DropSynToxic("")),
+            Map.entry("answer_syn", new DropSynToxic.Answer()),
             Map.entry("noop", new Noop()),
             Map.entry("observer", new ObserverToxic(false, false, -1, false, false)),
             Map.entry("kafka_downgrade_api_versions", new ApiVersionsDowngradeToxic()),

@@ -9,14 +9,19 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The network of one simulation. It never loses or reorders data. Its latency is drawn from the seed. */
+/**
+ * The network of one simulation. It loses only the SYNs for a full backlog, and never reorders data. Its latency is
+ * drawn from the seed.
+ */
 public final class SimulatedNetwork {
     private static final long MIN_LATENCY_NANOS = 250_000;
     private static final long MAX_LATENCY_NANOS = 4_000_000;
@@ -29,6 +34,7 @@ public final class SimulatedNetwork {
     private final Map<InetSocketAddress, SimulatedServerChannel> listeners = new HashMap<>();
     private final Set<InetSocketAddress> served = new HashSet<>();
     private final Map<InetAddress, Integer> usedPorts = new HashMap<>();
+    private final Map<InetSocketAddress, InetSocketAddress> unanswered = new LinkedHashMap<>();
 
     private SimulatedNetwork(Simulation simulation) {
         this.simulation = simulation;
@@ -56,6 +62,19 @@ public final class SimulatedNetwork {
         return served.contains(address);
     }
 
+    /** Returns the destination of each socket whose SYN was dropped and that still connects, by its own address. */
+    public Map<InetSocketAddress, InetSocketAddress> unanswered() {
+        return Collections.unmodifiableMap(unanswered);
+    }
+
+    void synDropped(InetSocketAddress from, InetSocketAddress to) {
+        unanswered.put(from, to);
+    }
+
+    void attemptEnded(InetSocketAddress from) {
+        unanswered.remove(from);
+    }
+
     Simulation simulation() {
         return simulation;
     }
@@ -75,8 +94,8 @@ public final class SimulatedNetwork {
         served.add(address);
     }
 
-    void stopListening(InetSocketAddress address) {
-        listeners.remove(address);
+    void stopListening(InetSocketAddress address, SimulatedServerChannel server) {
+        listeners.remove(address, server);
     }
 
     /** Returns the address that a socket gets: the process's own for a wildcard, and a free port for port zero. */

@@ -20,8 +20,10 @@ import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A listening socket. Its backlog is unlimited. */
+/** A listening socket. Of several on one address, with {@code SO_REUSEPORT}, the last one gets all connections. */
 final class SimulatedServerChannel extends ServerSocketChannel implements ChannelReadiness.Source {
+    private static final int DEFAULT_BACKLOG = 50;
+
     private final SimulatedProcess process;
     private final SimulatedNetwork network;
     private final Queue<SimulatedSocketChannel> backlog = new ArrayDeque<>();
@@ -29,6 +31,7 @@ final class SimulatedServerChannel extends ServerSocketChannel implements Channe
             new ChannelReadiness(() -> backlog.isEmpty() ? 0 : SelectionKey.OP_ACCEPT);
     private final SocketSettings settings = new SocketSettings();
     private @Nullable InetSocketAddress address;
+    private int maxBacklog;
 
     SimulatedServerChannel(SelectorProvider provider, SimulatedProcess process) {
         super(provider);
@@ -45,6 +48,15 @@ final class SimulatedServerChannel extends ServerSocketChannel implements Channe
         return readiness;
     }
 
+    /** Returns whether a SYN is dropped. Like Linux, the socket queues one connection more than its backlog. */
+    boolean isFull() {
+        return backlog.size() > maxBacklog;
+    }
+
+    private boolean sharesPort() {
+        return settings.get(StandardSocketOptions.SO_REUSEPORT);
+    }
+
     void offer(SimulatedSocketChannel connection) {
         backlog.add(connection);
         readiness.changed();
@@ -58,7 +70,14 @@ final class SimulatedServerChannel extends ServerSocketChannel implements Channe
         if (address != null) {
             throw new AlreadyBoundException();
         }
-        address = network.bind(process, local);
+        maxBacklog = backlogSize < 1 ? DEFAULT_BACKLOG : backlogSize;
+        address = sharesPort()
+                        && local instanceof InetSocketAddress wanted
+                        && network.listener(wanted)
+                                .filter(SimulatedServerChannel::sharesPort)
+                                .isPresent()
+                ? wanted
+                : network.bind(process, local);
         network.listen(address, this);
         return this;
     }
@@ -89,7 +108,7 @@ final class SimulatedServerChannel extends ServerSocketChannel implements Channe
     @Override
     protected void implCloseSelectableChannel() throws IOException {
         if (address != null) {
-            network.stopListening(address);
+            network.stopListening(address, this);
         }
         for (SimulatedSocketChannel connection : backlog) {
             connection.setOption(StandardSocketOptions.SO_LINGER, 0).close();

@@ -21,20 +21,26 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.channels.spi.SelectorProvider;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One end of a TCP connection. It closes and fails as a socket does on Linux. */
 public final class SimulatedSocketChannel extends SocketChannel implements ChannelReadiness.Source {
+    /** How long Linux 6.5 and later wait for the answer to each SYN. After the last one, the attempt fails. */
+    private static final List<Integer> SYN_TIMEOUT_SECONDS = List.of(1, 1, 1, 1, 1, 2, 4, 8, 16, 32, 64);
+
     private enum Phase {
         UNCONNECTED,
         CONNECTING,
         /** The handshake has succeeded, but {@link #finishConnect} has not been called. */
         ACCEPTED,
         REFUSED,
+        TIMED_OUT,
         CONNECTED
     }
 
@@ -50,6 +56,7 @@ public final class SimulatedSocketChannel extends SocketChannel implements Chann
     private @Nullable Wires wires;
     private @Nullable SimulatedSocketChannel peer;
     private @Nullable Socket socket;
+    private int droppedSyns;
     private boolean endOfStream;
     private boolean reset;
     /** After a FIN, a reset fails only writes. */
@@ -72,7 +79,7 @@ public final class SimulatedSocketChannel extends SocketChannel implements Chann
     private int readyOps() {
         return switch (phase) {
             case UNCONNECTED, CONNECTING -> 0;
-            case ACCEPTED, REFUSED -> SelectionKey.OP_CONNECT;
+            case ACCEPTED, REFUSED, TIMED_OUT -> SelectionKey.OP_CONNECT;
             case CONNECTED ->
                 (wires().incoming().hasData() || endOfStream || inputShutdown ? SelectionKey.OP_READ : 0)
                         | (wires().outgoing().freeWindowBytes() > 0 || reset ? SelectionKey.OP_WRITE : 0);
@@ -124,6 +131,16 @@ public final class SimulatedSocketChannel extends SocketChannel implements Chann
 
     private void reachServer() {
         Optional<SimulatedServerChannel> server = network.listener(wires().remote());
+        if (server.filter(SimulatedServerChannel::isFull).isPresent()) {
+            if (isOpen()) {
+                network.synDropped(Objects.requireNonNull(local), wires().remote());
+                network.simulation()
+                        .schedule(
+                                TimeUnit.SECONDS.toNanos(SYN_TIMEOUT_SECONDS.get(droppedSyns++)), this::retransmitSyn);
+            }
+            return;
+        }
+        endAttempt();
         wires().incoming().send(() -> {
             phase = server.isPresent() ? Phase.ACCEPTED : Phase.REFUSED;
             readiness.changed();
@@ -142,6 +159,22 @@ public final class SimulatedSocketChannel extends SocketChannel implements Chann
         });
     }
 
+    private void retransmitSyn() {
+        if (droppedSyns == SYN_TIMEOUT_SECONDS.size()) {
+            endAttempt();
+            phase = Phase.TIMED_OUT;
+            readiness.changed();
+        } else if (isOpen()) {
+            wires().outgoing().send(this::reachServer);
+        }
+    }
+
+    private void endAttempt() {
+        if (droppedSyns > 0) {
+            network.attemptEnded(Objects.requireNonNull(local));
+        }
+    }
+
     @Override
     public boolean finishConnect() throws IOException {
         return finishConnect(Fiber.NO_TIMEOUT);
@@ -155,9 +188,9 @@ public final class SimulatedSocketChannel extends SocketChannel implements Chann
         if (phase == Phase.CONNECTING && isBlocking()) {
             readiness.await(this, SelectionKey.OP_CONNECT, timeoutNanos);
         }
-        if (phase == Phase.REFUSED) {
+        if (phase == Phase.REFUSED || phase == Phase.TIMED_OUT) {
             close();
-            throw new ConnectException("Connection refused");
+            throw new ConnectException(phase == Phase.REFUSED ? "Connection refused" : "Connection timed out");
         }
         if (phase == Phase.ACCEPTED) {
             phase = Phase.CONNECTED;
@@ -277,6 +310,7 @@ public final class SimulatedSocketChannel extends SocketChannel implements Chann
     /** Like Linux, resets the connection if data is unread or the linger time is zero. */
     @Override
     protected void implCloseSelectableChannel() {
+        endAttempt();
         if (wires != null) {
             sendEnd(wires.incoming().hasData() || settings.get(StandardSocketOptions.SO_LINGER) == 0);
             wires.incoming().discardData();

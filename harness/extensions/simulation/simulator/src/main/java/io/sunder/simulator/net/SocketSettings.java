@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The options of a socket. Only {@code SO_LINGER} and a small {@code SO_SNDBUF} have an effect; the others are merely
- * stored.
+ * The options of a socket. Only {@code SO_LINGER}, {@code SO_REUSEPORT} and a small {@code SO_SNDBUF} have an
+ * effect; the others are merely stored.
  */
 final class SocketSettings {
     private static final Map<SocketOption<?>, Object> DEFAULTS = Map.of(
@@ -19,6 +19,8 @@ final class SocketSettings {
             StandardSocketOptions.SO_KEEPALIVE,
             false,
             StandardSocketOptions.SO_REUSEADDR,
+            false,
+            StandardSocketOptions.SO_REUSEPORT,
             false,
             StandardSocketOptions.SO_LINGER,
             -1,

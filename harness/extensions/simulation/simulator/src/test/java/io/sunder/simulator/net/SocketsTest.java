@@ -4,8 +4,10 @@ import static io.sunder.simulator.net.Loopback.receive;
 import static io.sunder.simulator.net.Loopback.send;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sunder.simulator.kernel.SimulatedProcess;
+import io.sunder.simulator.kernel.Simulation;
 import io.sunder.simulator.testing.Background;
 import io.sunder.simulator.testing.InSimulation;
 import io.sunder.simulator.testing.InSimulatorJvm;
@@ -30,12 +32,56 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SocketsTest {
+    @RealAndSimulated
+    void aSynForAFullBacklogIsRetransmittedAfterASecond() throws Exception {
+        assumeTrue(OS.LINUX.isCurrentOs());
+        try (ServerSocketChannel listener =
+                        ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
+                SocketChannel late = SocketChannel.open()) {
+            SocketChannel.open(listener.getLocalAddress()).close();
+            SocketChannel.open(listener.getLocalAddress()).close();
+            long startNanos = System.nanoTime();
+            late.configureBlocking(false);
+            late.connect(listener.getLocalAddress());
+            Thread.sleep(50);
+            assertThat(late.finishConnect()).isFalse();
+
+            listener.accept().close();
+            late.configureBlocking(true);
+
+            assertThat(late.finishConnect()).isTrue();
+            assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(Duration.ofMillis(900));
+        }
+    }
+
+    @InSimulation
+    void anUnansweredAttemptIsListedUntilItTimesOut() throws Exception {
+        SimulatedNetwork network = SimulatedNetwork.of(Simulation.current());
+        try (ServerSocketChannel listener =
+                        ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
+                SocketChannel late = SocketChannel.open()) {
+            SocketChannel.open(listener.getLocalAddress()).close();
+            SocketChannel.open(listener.getLocalAddress()).close();
+            late.configureBlocking(false);
+            late.connect(listener.getLocalAddress());
+
+            Thread.sleep(130_000);
+            assertThat(network.unanswered()).containsOnlyKeys((InetSocketAddress) late.getLocalAddress());
+
+            Thread.sleep(2_000);
+            assertThat(network.unanswered()).isEmpty();
+            assertThatThrownBy(late::finishConnect).isInstanceOf(ConnectException.class);
+        }
+    }
+
     @RealAndSimulated
     void bytesArriveInOrderAndBothEndsAgreeOnTheAddresses() throws Exception {
         try (Loopback pair = Loopback.connect()) {
