@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * <p>A kind describes an observation. It breaks one {@link Guarantee}. Whether it is a violation depends on the
  * contract; see {@link AnomalyClass}. The {@code G} names follow Adya, "Weak Consistency" (1999).
- * {@code docs/reference/anomalies.md} lists the class of each kind under each contract.
+ * {@code docs/contributing/contract/anomalies.md} lists the class of each kind under each contract.
  */
 public enum AnomalyKind implements AnomalySelector {
     PREMATURE_COMMIT(

@@ -165,7 +165,7 @@ class ImportFormatsTest {
 
     @TestFactory
     Stream<DynamicTest> theDocsHaveEveryFormat() throws IOException {
-        String docs = Files.readString(Path.of("..", "docs", "reference", "histories.md"));
+        String docs = Files.readString(Path.of("..", "docs", "reference", "imports.md"));
         return ImportFormats.ALL.stream()
                 .map(format -> DynamicTest.dynamicTest(
                         format.name(), () -> assertTrue(docs.contains("| `" + format.name() + "` |"), format.name())));

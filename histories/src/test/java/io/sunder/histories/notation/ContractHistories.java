@@ -7,7 +7,8 @@ import java.util.TreeMap;
 
 /**
  * The smallest history of each anomaly, to be checked under each contract: the rows and columns of the table in
- * docs/reference/anomalies.md. A column consists of a header and the events that replace the line {@code CHANGE}.
+ * docs/contributing/contract/anomalies.md. A column consists of a header and the events that replace the line
+ * {@code CHANGE}.
  */
 public final class ContractHistories {
     private static final String LED = "observer: a 2 epoch=4 isr=2,3\nobserver: b 2 epoch=4 isr=2,3\n";

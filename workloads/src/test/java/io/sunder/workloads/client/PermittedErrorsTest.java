@@ -33,7 +33,7 @@ class PermittedErrorsTest {
 
     @Test
     void theDocsListTheSameErrors() throws IOException {
-        Set<String> documented = Files.readAllLines(Path.of("../docs/reference/anomalies.md")).stream()
+        Set<String> documented = Files.readAllLines(Path.of("../docs/contributing/contract/anomalies.md")).stream()
                 .dropWhile(line -> !line.startsWith("| Call"))
                 .skip(2)
                 .takeWhile(line -> line.startsWith("| "))

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the exceptions in the nodes' logs, and the errors in their responses, that came with a stall or an exit. See
- * {@code docs/reference/results.md#errors-of-a-stall-or-an-exit}.
+ * {@code docs/contributing/contract/results.md#errors-of-a-stall-or-an-exit}.
  */
 final class StallErrors {
     private static final String LOGGED = "the server logs show ";

@@ -205,7 +205,7 @@ class PrintedCommandsTest {
                 .toList();
     }
 
-    private static List<Path> files(String glob) throws IOException {
+    static List<Path> files(String glob) throws IOException {
         PathMatcher matcher = ROOT.getFileSystem().getPathMatcher(glob);
         List<Path> found = new ArrayList<>();
         Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {

@@ -1,5 +1,6 @@
 package io.sunder.testkit.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,7 +23,7 @@ import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioSyntax;
 import io.sunder.harness.scenario.WorkloadParser;
 import io.sunder.histories.history.Guarantee;
-import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.workloads.workload.ApplicationWorkload;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -65,15 +67,23 @@ class ReferencePagesTest {
 
     @Test
     void guaranteesAreUpToDate() throws IOException {
-        Stream<String> rows = Stream.of(Guarantee.values())
-                .map(guarantee -> row(
-                        code(guarantee.json()),
-                        guarantee.description(),
-                        Stream.of(AnomalyKind.values())
-                                .filter(kind -> kind.guarantee() == guarantee)
-                                .map(kind -> code(kind.json()))
-                                .collect(Collectors.joining(", "))));
-        assertSection("reference/results.md", "guarantees", table("Guarantee | Meaning | Anomalies", rows));
+        Stream<String> rows =
+                Stream.of(Guarantee.values()).map(guarantee -> row(code(guarantee.json()), guarantee.description()));
+        assertSection("reference/results.md", "guarantees", table("Guarantee | Meaning", rows));
+    }
+
+    @Test
+    void eachReasonForUnknownHasARemedy() throws IOException {
+        String section = Files.readString(DOCS.resolve("troubleshooting.md")).split("## Reasons for unknown\n", 2)[1];
+        Stream<String> withRemedy = Pattern.compile("(?m)^\\| `([a-z-]+)` \\| [^|]+ \\| [^|]+ \\|$")
+                .matcher(section)
+                .results()
+                .map(row -> row.group(1));
+
+        assertThat(withRemedy)
+                .containsExactlyInAnyOrderElementsOf(Stream.of(UnknownReason.Kind.values())
+                        .map(UnknownReason.Kind::json)
+                        .toList());
     }
 
     @Test
@@ -211,24 +221,10 @@ class ReferencePagesTest {
     }
 
     @Test
-    void plantedBugsAreUpToDate() throws IOException {
+    void theReadmeCountsThePlantedBugs() throws IOException {
         Path list = Path.of("../../target-broker/src/main/resources/io/sunder/broker/defect/defects.tsv");
         List<PlantedDefect> defects =
                 DefectCatalogue.parse(Files.readString(list)).defects();
-        Stream<String> rows = defects.stream()
-                .map(one -> row(
-                        code(one.id()),
-                        one.source(),
-                        one.description(),
-                        code(one.anomaly()),
-                        one.scenarioText().isPresent()
-                                ? code("./sunder run " + one.scenario() + " --defect " + one.id())
-                                : "no scenario"));
-
-        assertSection(
-                "findings/track-record.md",
-                "defects",
-                table("Defect | Source | Description | Anomaly | Command to reproduce", rows));
         String claim = "finds "
                 + defects.stream().filter(one -> one.scenarioText().isPresent()).count() + " of the "
                 + defects.size() + " planted defects";

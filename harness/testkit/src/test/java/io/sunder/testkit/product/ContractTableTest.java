@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Verifies that the anomaly table in the reference matches the checkers under each contract. The table is also the
+ * Verifies that the anomaly table in the docs matches the checkers under each contract. The table is also the
  * expected result: regenerate it with {@code -Dsunder.docs.rewrite=true} only if the change is intended.
  */
 class ContractTableTest {
-    private static final Path DOCUMENT = Path.of("..", "..", "docs", "reference", "anomalies.md");
+    private static final Path DOCUMENT = Path.of("..", "..", "docs", "contributing", "contract", "anomalies.md");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     /** Kinds under which other anomalies are reported when the contract allows them. */

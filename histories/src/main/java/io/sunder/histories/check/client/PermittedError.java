@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * A row of the table of the fatal errors that Kafka's Java clients may throw. The table and its sources are in
- * {@code docs/reference/anomalies.md}.
+ * {@code docs/contributing/contract/anomalies.md}.
  *
  * @param calls the methods that may throw them; empty for all
  * @param usage the setting that the client must have, if any

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the events of the nemesis and the observer, and builds the timelines of the nodes and partitions from them.
- * The events are listed in {@code docs/reference/histories.md}. Timelines are available once all events have
+ * The events are listed in {@code docs/contributing/contract/events.md}. Timelines are available once all events have
  * been added; they can then be read from several threads.
  */
 public final class ClusterTimeline {

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 
 /**
  * The value of an observer event about a change of a topic's {@code Contract} during a run. The events are listed in
- * {@code docs/reference/histories.md}.
+ * {@code docs/contributing/contract/events.md}.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 public sealed interface ContractEvent extends ObserverEvent {

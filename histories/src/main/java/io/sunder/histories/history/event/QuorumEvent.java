@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * The value of an observer event about the controller quorum or the cluster's metadata. The events are listed in
- * {@code docs/reference/histories.md}. Controllers have Sunder's ids, from 101.
+ * {@code docs/contributing/contract/events.md}. Controllers have Sunder's ids, from 101.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 public sealed interface QuorumEvent extends ObserverEvent {

@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "  sunder export history.jsonl --format edn | less",
             "  sunder export latest --trace -o trace.jsonl",
             "",
-            "docs/reference/tables.md lists the columns of the tables, and docs/reference/histories.md those of csv."
+            "docs/reference/tables.md lists the columns of the tables, and docs/reference/imports.md those of csv."
         })
 public final class ExportCommand implements Runnable {
     private static final Pattern OTHER_FORMAT = Pattern.compile("(?i).*\\.(jsonl?|edn|parquet|xlsx?)(\\.gz|\\.zst)?");

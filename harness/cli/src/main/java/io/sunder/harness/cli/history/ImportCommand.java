@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
             "  sunder import --acknowledged sent.csv --fields value=id,outcome=ok --read-back ids.txt -o history.jsonl",
             "  kcat -C -J -b localhost:9092 -t orders -e | sunder import - -o history.jsonl",
             "",
-            "Assumptions are reported on standard error, and explained in docs/reference/histories.md."
+            "Assumptions are reported on standard error, and explained in docs/contributing/contract/imports.md."
         })
 public final class ImportCommand implements Runnable {
     @Parameters(paramLabel = "FILE", description = "The files to import; - is standard input.")

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /**
  * The value of an observer event about the application under test. The events are listed in
- * {@code docs/reference/histories.md}. Instances are numbered from 1.
+ * {@code docs/contributing/contract/events.md}. Instances are numbered from 1.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 public sealed interface ApplicationEvent extends ApplicationObservation {
