@@ -109,11 +109,8 @@ class ReferencePagesTest {
         Stream<String> templates =
                 Stream.concat(templates(FaultTemplates.ALL, ""), templates(FaultTemplates.SIMULATED, "yes"));
 
-        assertSection("extensions/hunt/reference.md", "features", table("Feature | Needs | Provides", features));
-        assertSection(
-                "extensions/hunt/reference.md",
-                "templates",
-                table("Needs | Templates | Only in simulation", templates));
+        assertSection("contributing/hunts.md", "features", table("Feature | Needs | Provides", features));
+        assertSection("contributing/hunts.md", "templates", table("Needs | Templates | Only in simulation", templates));
     }
 
     @Test
@@ -130,10 +127,7 @@ class ReferencePagesTest {
                         keywords(entry.getKey().properties()),
                         entry.getKey().reason()));
 
-        assertSection(
-                "extensions/hunt/reference.md",
-                "exclusions",
-                table("Features and templates | Not with | Reason", rows));
+        assertSection("contributing/hunts.md", "exclusions", table("Features and templates | Not with | Reason", rows));
     }
 
     @Test
@@ -146,7 +140,7 @@ class ReferencePagesTest {
                         Collectors.mapping(setting -> code(setting.name()), Collectors.joining(", "))));
         Stream<String> rows = names.entrySet().stream().map(entry -> row(entry.getValue(), entry.getKey()));
 
-        assertSection("extensions/hunt/reference.md", "unchanged-settings", table("Settings | Reason", rows));
+        assertSection("contributing/hunts.md", "unchanged-settings", table("Settings | Reason", rows));
     }
 
     /** Returns one row for each precondition, without the templates that only random schedules use. */

@@ -27,7 +27,7 @@ import java.util.function.BiPredicate;
  * </ol>
  *
  * <p>Thread-safe. Each thread of the runner offers it a turn between its runs, but only the first thread that does so
- * performs triage. See {@code docs/extensions/hunt/reference.md}.
+ * performs triage. See {@code docs/contributing/hunts.md}.
  */
 public final class Triage {
     /**
