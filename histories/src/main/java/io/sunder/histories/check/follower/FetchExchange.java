@@ -1,18 +1,14 @@
 package io.sunder.histories.check.follower;
 
 import io.sunder.histories.trace.FetchApi;
-import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
+import io.sunder.histories.trace.TracedExchange;
 import io.sunder.histories.verdict.Bottleneck.Kind;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** A follower's Fetch request, and how far it and its response have come. */
-public final class FetchExchange {
-    private static final long NOT_YET = -1;
+/** A follower's Fetch request and its response, and what their times and sizes say about a bottleneck. */
+public final class FetchExchange extends TracedExchange {
 
     /** A slow link takes no more than this from the leader at once, so the trace shows a larger response late. */
     private static final int LINK_BUFFER_BYTES = 65_536;
@@ -20,72 +16,20 @@ public final class FetchExchange {
     /** A leader that is not held up needs less than this to respond. */
     private static final long PROMPT_NANOS = 100_000_000;
 
-    private final TraceMessage request;
-    private final Map<String, FetchApi.Result> results = new HashMap<>();
-    private @Nullable TraceMessage response;
-    private long arrivedNanos;
-    private long deliveredNanos = NOT_YET;
-    private long recordBytes;
+    private long recordBytes = -1;
 
     FetchExchange(TraceMessage request) {
-        this.request = request;
-        this.arrivedNanos = request.handling() == Handling.FORWARDED ? request.timeNanos() : NOT_YET;
+        super(request);
     }
 
-    public TraceMessage request() {
-        return request;
-    }
-
-    public Optional<TraceMessage> response() {
-        return Optional.ofNullable(response);
-    }
-
-    /** Returns when the request reached the leader, or -1. */
-    public long arrivedNanos() {
-        return arrivedNanos;
-    }
-
-    /** Returns the response's part for a partition. A fetch session omits it if there is nothing new. */
+    /** Returns the response's {@linkplain #part part} for a partition. */
     public Optional<FetchApi.Result> result(String partition) {
-        return Optional.ofNullable(results.get(partition));
-    }
-
-    /** Returns the error of the response, or of its part for a partition. */
-    public Optional<String> error(String partition) {
-        String ofAll = response == null ? MessageBody.NO_ERROR : response.body().error();
-        return ofAll.equals(MessageBody.NO_ERROR)
-                ? result(partition).map(FetchApi.Result::error).filter(code -> !code.equals(MessageBody.NO_ERROR))
-                : Optional.of(ofAll);
+        return part(partition).map(FetchApi.Result.class::cast);
     }
 
     /** Returns whether there is neither a part for a partition, nor an error for all. */
     boolean hasNothingFor(String partition) {
-        return !results.containsKey(partition)
-                && (response == null || response.body().error().equals(MessageBody.NO_ERROR));
-    }
-
-    boolean isDelivered() {
-        return deliveredNanos != NOT_YET;
-    }
-
-    void respond(TraceMessage message, FetchApi.Response body) {
-        response = message;
-        for (FetchApi.Result result : body.partitions()) {
-            results.putIfAbsent(result.partition(), result);
-            recordBytes += result.bytes();
-        }
-        if (message.handling() == Handling.FORWARDED || message.handling() == Handling.INJECTED) {
-            deliveredNanos = message.timeNanos();
-        }
-    }
-
-    /** Notes that the link has passed on the request or, once there is one, the response. */
-    void passedOn(long nanos) {
-        if (response == null) {
-            arrivedNanos = nanos;
-        } else {
-            deliveredNanos = nanos;
-        }
+        return part(partition).isEmpty() && error(partition).isEmpty();
     }
 
     /**
@@ -96,7 +40,10 @@ public final class FetchExchange {
      *     that such a fault has closed the connection
      */
     Kind bottleneck(FetchApi.Position position, long lackedSinceNanos, boolean inIsr, long ownFaultUntilNanos) {
-        if (response == null && arrivedNanos != NOT_YET && request.handling() == Handling.HELD) {
+        TraceMessage request = request();
+        TraceMessage response = response().orElse(null);
+        long arrivedNanos = arrivedNanos();
+        if (isAtServer() && request.handling() == Handling.HELD) {
             return Kind.LINK;
         } else if (response == null) {
             return arrivedNanos == NOT_YET || ownFaultUntilNanos >= arrivedNanos ? Kind.NO_FETCH : Kind.LEADER;
@@ -104,6 +51,10 @@ public final class FetchExchange {
             return Kind.LINK;
         } else if (error(position.partition()).isPresent()) {
             return Kind.ERRORS;
+        }
+        if (recordBytes < 0) {
+            recordBytes = ((FetchApi.Response) response.body())
+                    .partitions().stream().mapToLong(FetchApi.Result::bytes).sum();
         }
         int bytes = result(position.partition()).map(FetchApi.Result::bytes).orElse(0);
         boolean full = bytes >= position.maxBytes()
@@ -115,7 +66,7 @@ public final class FetchExchange {
         boolean shownLate = slowed && response.bytes() > LINK_BUFFER_BYTES;
         long respondedNanos = shownLate ? arrivedNanos : response.timeNanos();
         long requestNanos = arrivedNanos - request.timeNanos();
-        long linkNanos = requestNanos + deliveredNanos - respondedNanos;
+        long linkNanos = requestNanos + deliveredNanos() - respondedNanos;
         long leaderNanos = respondedNanos - Math.max(arrivedNanos, lackedSinceNanos);
         if (linkNanos > Math.max(0, leaderNanos)) {
             boolean sizeIsFree = requestNanos * 4 >= linkNanos && requestNanos * 4 <= linkNanos * 3;
@@ -125,6 +76,6 @@ public final class FetchExchange {
     }
 
     private int maxBytes() {
-        return ((FetchApi.Request) request.body()).maxBytes();
+        return ((FetchApi.Request) request().body()).maxBytes();
     }
 }

@@ -4,6 +4,7 @@ import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.FetchApi.Position;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MessageDelivery;
+import io.sunder.histories.trace.PendingExchanges;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TracedBatch;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Pairs the Fetch requests of followers with their responses, and passes them to the replicas that they concern. */
+/** Passes the Fetch requests of followers, and their responses, to the replicas that they concern. */
 final class FollowerFetches {
     private record FetcherId(String from, String to, String clientId) {}
 
@@ -28,14 +29,11 @@ final class FollowerFetches {
     private static final class Fetcher {
         private List<Member> members = List.of();
         private @Nullable FetchExchange open;
-
-        /** The sequence number of the message whose response or delivery comes next. */
-        private long awaited;
     }
 
     private final Function<String, @Nullable FollowedPartition> partitions;
     private final Map<FetcherId, Fetcher> fetchers = new HashMap<>();
-    private final Map<Long, Fetcher> waiting = new HashMap<>();
+    private final PendingExchanges<FetchExchange> pending = new PendingExchanges<>();
     private boolean any;
 
     FollowerFetches(Function<String, @Nullable FollowedPartition> partitions) {
@@ -48,8 +46,7 @@ final class FollowerFetches {
     }
 
     void requested(TraceMessage request, FetchApi.Request body) {
-        Fetcher fetcher = fetchers.computeIfAbsent(
-                new FetcherId(request.from(), request.to(), request.clientId()), _ -> new Fetcher());
+        Fetcher fetcher = fetcher(request);
         end(fetcher, request.timeNanos());
         FetchExchange exchange = new FetchExchange(request);
         List<Member> members = new ArrayList<>(fetcher.members.size());
@@ -73,7 +70,7 @@ final class FollowerFetches {
         }
         fetcher.members = members;
         fetcher.open = exchange;
-        await(fetcher, request);
+        pending.add(exchange);
     }
 
     private Optional<Member> requested(FetchExchange exchange, Position position) {
@@ -95,18 +92,17 @@ final class FollowerFetches {
         return Optional.of(new Member(partition, replica, position));
     }
 
-    private void await(Fetcher fetcher, TraceMessage message) {
-        fetcher.awaited = message.sequence();
-        waiting.put(message.sequence(), fetcher);
+    private Fetcher fetcher(TraceMessage request) {
+        return fetchers.computeIfAbsent(
+                new FetcherId(request.from(), request.to(), request.clientId()), _ -> new Fetcher());
     }
 
     void responded(TraceMessage response, FetchApi.Response body) {
-        Fetcher fetcher = waiting.remove(response.request());
-        if (fetcher == null || fetcher.open == null) {
+        FetchExchange exchange = pending.responded(response).orElse(null);
+        if (exchange == null) {
             return;
         }
-        FetchExchange exchange = fetcher.open;
-        exchange.respond(response, body);
+        Fetcher fetcher = fetcher(exchange.request());
         for (FetchApi.Result result : body.partitions()) {
             FollowedPartition partition = partitions.apply(result.partition());
             if (partition != null
@@ -134,27 +130,22 @@ final class FollowerFetches {
                 member.partition.served(-1, response.timeNanos(), response.timeNanos());
             }
         }
-        await(fetcher, response);
         if (exchange.isDelivered()) {
             end(fetcher, response.timeNanos());
         }
     }
 
     void delivered(MessageDelivery delivery) {
-        Fetcher fetcher = waiting.get(delivery.message());
-        if (fetcher != null && fetcher.open != null && delivery.delivered()) {
-            fetcher.open.passedOn(delivery.timeNanos());
-            if (fetcher.open.isDelivered()) {
-                end(fetcher, delivery.timeNanos());
-            }
-        }
+        pending.delivered(delivery)
+                .filter(FetchExchange::isDelivered)
+                .ifPresent(exchange -> end(fetcher(exchange.request()), delivery.timeNanos()));
     }
 
     private void end(Fetcher fetcher, long nanos) {
         FetchExchange exchange = fetcher.open;
         if (exchange != null) {
             fetcher.open = null;
-            waiting.remove(fetcher.awaited);
+            pending.abandon(exchange);
             fetcher.members.forEach(
                     member -> member.replica.ended(exchange, member.position, member.partition.leader(), nanos));
         }

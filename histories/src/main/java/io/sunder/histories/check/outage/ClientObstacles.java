@@ -1,7 +1,6 @@
 package io.sunder.histories.check.outage;
 
 import io.sunder.histories.check.outage.OpenExchanges.Exchange;
-import io.sunder.histories.check.outage.OpenExchanges.Stage;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.trace.FetchApi;
@@ -55,14 +54,15 @@ final class ClientObstacles {
         String partition = TopicIncarnations.kafkaName(name);
         boolean needsFollowers = contract.acks() == Contract.Acks.ALL;
         Optional<Exchange> last = moment.exchanges().lastWrite(partition);
-        boolean mayBeAtLeader = last.map(write -> write.stage == Stage.AT_BROKER && write.request.toNode() == leader)
+        boolean mayBeAtLeader = last.map(
+                        write -> write.isAtServer() && write.request().toNode() == leader)
                 .orElse(true);
         Optional<OutageCause> cause = needsFollowers ? replication.ofMembership() : Optional.empty();
         return cause.or(() -> blocked(last, leader, moment))
                 .or(() -> (needsFollowers && mayBeAtLeader) ? replication.ofOffsets() : Optional.empty())
                 .or(() -> last.flatMap(write -> error(write, partition, leader, moment)
                         .or(() -> moment.exchanges()
-                                .firstUnansweredWrite(write.request, leader)
+                                .firstUnansweredWrite(write.request(), leader)
                                 .flatMap(first -> ofQueue(first, partition, moment)))
                         .or(() -> coordinator(write, moment))
                         .or(() -> wrongLeader(write, leader))));
@@ -70,7 +70,7 @@ final class ClientObstacles {
 
     /** Returns why the first request on a producer's connection has no response. */
     private Optional<OutageCause> ofQueue(Exchange first, String partition, Moment moment) {
-        if (first.stage != Stage.AT_BROKER || !isOverdue(first, moment)) {
+        if (!first.isAtServer() || !isOverdue(first, moment)) {
             return unanswered(first, moment);
         }
         if (moment.nanos() - searchedNanos > OVERDUE_NANOS) {
@@ -78,7 +78,7 @@ final class ClientObstacles {
             searchedNanos = moment.nanos();
         }
         return ofRequests
-                .computeIfAbsent(first.request.sequence(), _ -> waitingPartition(first.request, moment))
+                .computeIfAbsent(first.request().sequence(), _ -> waitingPartition(first.request(), moment))
                 .map(other -> other.partition().equals(partition) ? other.cause() : other)
                 .or(() -> unanswered(first, moment));
     }
@@ -105,7 +105,7 @@ final class ClientObstacles {
         Optional<Exchange> last = moment.exchanges().lastRead(partition, offset);
         // A consumer that may read from a follower need not reach the leader.
         int source = contract.followerReads()
-                ? last.map(read -> read.request.toNode()).orElse(leader)
+                ? last.map(read -> read.request().toNode()).orElse(leader)
                 : leader;
         Optional<OutageCause> cause =
                 uncommitted ? replication.ofMembership().or(replication::ofOffsets) : Optional.empty();
@@ -116,7 +116,7 @@ final class ClientObstacles {
                 .or(() -> last.flatMap(read -> error(read, partition, source, moment)))
                 .or(() -> last.filter(_ -> source == leader)
                         .flatMap(read -> Optional.of(read)
-                                .filter(_ -> read.request.toNode() == leader)
+                                .filter(_ -> read.request().toNode() == leader)
                                 .flatMap(_ -> unanswered(read, moment))
                                 .or(() -> coordinator(read, moment))
                                 .or(() -> wrongLeader(read, leader))))
@@ -124,12 +124,12 @@ final class ClientObstacles {
                 .or(() -> moment.exchanges()
                         .failedRead(partition)
                         .filter(_ -> contract.followerReads())
-                        .flatMap(read -> error(read, partition, read.request.toNode(), moment)));
+                        .flatMap(read -> error(read, partition, read.request().toNode(), moment)));
     }
 
     /** Applies to the link of the last request. Without one, the client may be in any group. */
     private static Optional<OutageCause> blocked(Optional<Exchange> last, int leader, Moment moment) {
-        Set<String> ends = last.map(one -> Set.of(one.request.from())).orElseGet(moment.cluster()::clientEnds);
+        Set<String> ends = last.map(one -> Set.of(one.request().from())).orElseGet(moment.cluster()::clientEnds);
         return ends.stream().allMatch(end -> moment.cluster().isBlocked(end, leader, moment.nanos()))
                 ? Optional.of(new OutageCause.Unreachable(leader))
                 : Optional.empty();
@@ -137,13 +137,13 @@ final class ClientObstacles {
 
     private static Optional<OutageCause> error(Exchange last, String partition, int broker, Moment moment) {
         return last.error(partition, moment.sinceNanos())
-                .filter(_ -> last.request.toNode() == broker)
+                .filter(_ -> last.request().toNode() == broker)
                 .map(error -> new OutageCause.ErrorResponse(broker, error, last.isInjected(partition)));
     }
 
     private static Optional<OutageCause> unanswered(Exchange exchange, Moment moment) {
-        int leader = exchange.request.toNode();
-        if (exchange.stage == Stage.ON_LINK) {
+        int leader = exchange.request().toNode();
+        if (!exchange.isAtServer() && !exchange.isDelivered()) {
             return Optional.of(new OutageCause.Unreachable(leader));
         }
         return (moment.isAtBroker(exchange) && isOverdue(exchange, moment))
@@ -152,25 +152,26 @@ final class ClientObstacles {
     }
 
     private static boolean isOverdue(Exchange exchange, Moment moment) {
-        long allowedMs = exchange.request.body() instanceof FetchApi.Request fetch ? fetch.maxWaitMs() : 0;
-        return moment.nanos() - exchange.request.timeNanos() > TimeUnit.MILLISECONDS.toNanos(allowedMs) + OVERDUE_NANOS;
+        long allowedMs = exchange.request().body() instanceof FetchApi.Request fetch ? fetch.maxWaitMs() : 0;
+        return moment.nanos() - exchange.request().timeNanos()
+                > TimeUnit.MILLISECONDS.toNanos(allowedMs) + OVERDUE_NANOS;
     }
 
     /** Applies if the last request for the partition has succeeded, so that it is the client's turn. */
     private static Optional<OutageCause> coordinator(Exchange last, Moment moment) {
-        boolean withoutTransaction = last.request.body() instanceof ProduceApi.Request produce
+        boolean withoutTransaction = last.request().body() instanceof ProduceApi.Request produce
                 && produce.transactionalId().isEmpty();
         return moment.exchanges()
-                .lastCoordination(last.request)
+                .lastCoordination(last.request())
                 .filter(_ -> last.isSuccessful() && !last.mayBeRepeated() && !withoutTransaction)
-                .filter(asked -> (asked.stage == Stage.ANSWERED ? !asked.isSuccessful() : isOverdue(asked, moment))
-                        || moment.cluster().isStopped(asked.request.toNode(), moment.nanos()))
-                .map(asked -> new OutageCause.CoordinatorWait(asked.request.toNode()));
+                .filter(asked -> (asked.isDelivered() ? !asked.isSuccessful() : isOverdue(asked, moment))
+                        || moment.cluster().isStopped(asked.request().toNode(), moment.nanos()))
+                .map(asked -> new OutageCause.CoordinatorWait(asked.request().toNode()));
     }
 
     private static Optional<OutageCause> wrongLeader(Exchange last, int leader) {
-        return last.request.toNode() == leader
+        return last.request().toNode() == leader
                 ? Optional.empty()
-                : Optional.of(new OutageCause.WrongLeader(last.request.toNode(), leader));
+                : Optional.of(new OutageCause.WrongLeader(last.request().toNode(), leader));
     }
 }

@@ -134,7 +134,7 @@ final class LeaderViews {
             if (part instanceof FetchApi.Result result) {
                 onFetched(view, exchange, response, result);
             } else if (part instanceof ProduceApi.Result result
-                    && exchange.request.body() instanceof ProduceApi.Request produce
+                    && exchange.request().body() instanceof ProduceApi.Request produce
                     && produce.acks() < 0) {
                 view.highWatermark = Math.max(view.highWatermark, result.baseOffset() + 1);
             }
@@ -157,7 +157,7 @@ final class LeaderViews {
                 .map(FetchApi.Position::fetchOffset)
                 .orElse(UNKNOWN);
         if (offset >= (previousEnd == null ? view.highWatermark : previousEnd)) {
-            view.caughtUpNanos.put(follower, exchange.request.timeNanos());
+            view.caughtUpNanos.put(follower, exchange.request().timeNanos());
         }
     }
 

@@ -1,7 +1,6 @@
 package io.sunder.histories.check.outage;
 
 import io.sunder.histories.check.outage.OpenExchanges.Exchange;
-import io.sunder.histories.check.outage.OpenExchanges.Stage;
 
 /**
  * The evidence at one moment of an outage. Without a trace, {@code leaders} and {@code exchanges} are empty.
@@ -19,8 +18,11 @@ record Moment(
 
     /** Returns whether a broker has a request, has not answered it, and still can. */
     boolean isAtBroker(Exchange exchange) {
-        return exchange.stage == Stage.AT_BROKER
+        return exchange.isAtServer()
                 && !cluster.mayHaveClosed(
-                        exchange.request.from(), exchange.request.toNode(), exchange.request.timeNanos(), nanos);
+                        exchange.request().from(),
+                        exchange.request().toNode(),
+                        exchange.request().timeNanos(),
+                        nanos);
     }
 }

@@ -3,9 +3,12 @@ package io.sunder.histories.check.outage;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.GroupApi;
 import io.sunder.histories.trace.MessageBody;
+import io.sunder.histories.trace.MessageDelivery;
 import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.PendingExchanges;
 import io.sunder.histories.trace.ProduceApi;
 import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TracedExchange;
 import io.sunder.histories.trace.TransactionApi;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -35,54 +38,43 @@ final class OpenExchanges {
         COORDINATE
     }
 
-    /** Where an exchange stands. */
-    enum Stage {
-        /** The link holds the request or the response, or has lost it. */
-        ON_LINK,
-        AT_BROKER,
-        ANSWERED
-    }
-
-    /** A request, and what became of it. */
-    static final class Exchange {
-        final TraceMessage request;
-        Stage stage = Stage.ON_LINK;
+    /** An exchange of one of the lanes. */
+    static final class Exchange extends TracedExchange {
         private final Channel channel;
-        private @Nullable TraceMessage response;
-        private Map<String, String> errors = Map.of();
 
         private Exchange(TraceMessage request, Channel channel) {
-            this.request = request;
+            super(request);
             this.channel = channel;
         }
 
         /** Returns the error for a partition, or for the whole request, if it arrived at or after a time. */
         Optional<String> error(String partition, long sinceNanos) {
-            if (response == null || stage != Stage.ANSWERED || response.timeNanos() < sinceNanos) {
-                return Optional.empty();
-            }
-            String ofAll = response.body().error();
-            return Optional.ofNullable(ofAll.equals(MessageBody.NO_ERROR) ? errors.get(partition) : ofAll);
+            return response()
+                    .filter(sent -> isDelivered() && sent.timeNanos() >= sinceNanos)
+                    .flatMap(_ -> error(partition));
         }
 
         /** Returns whether the link, and not the server, has answered for a partition. */
         boolean isInjected(String partition) {
-            return request.isInjected(partition) || (response != null && response.isInjected(partition));
+            return request().isInjected(partition)
+                    || response().filter(sent -> sent.isInjected(partition)).isPresent();
         }
 
         boolean isSuccessful() {
-            return stage == Stage.ANSWERED && errors.isEmpty() && error("", 0).isEmpty();
+            return isDelivered()
+                    && error("").isEmpty()
+                    && response().orElseThrow().body().partitions().stream()
+                            .allMatch(part -> part.error().equals(MessageBody.NO_ERROR));
         }
 
         /** Returns whether the trace would omit the repetitions of this exchange. */
         boolean mayBeRepeated() {
-            return response != null
-                    && response.body() instanceof FetchApi.Response fetched
+            return response().map(TraceMessage::body).orElse(null) instanceof FetchApi.Response fetched
                     && fetched.partitions().stream().allMatch(result -> result.bytes() == 0);
         }
 
         Optional<FetchApi.Position> position(String partition) {
-            return request.body() instanceof FetchApi.Request fetch
+            return request().body() instanceof FetchApi.Request fetch
                     ? fetch.positions().find(partition)
                     : Optional.empty();
         }
@@ -105,7 +97,7 @@ final class OpenExchanges {
     }
 
     private final Map<List<?>, Channel> channels = new HashMap<>();
-    private final Map<Long, Exchange> byRequest = new HashMap<>();
+    private final PendingExchanges<Exchange> pending = new PendingExchanges<>();
 
     /** For each partition, the last Produce exchange. */
     private final Map<String, Exchange> written = new HashMap<>();
@@ -139,17 +131,19 @@ final class OpenExchanges {
         Channel channel = channels.get(key);
         if (channel == null) {
             long forgottenNanos = request.timeNanos() - MAX_SILENCE_NANOS;
-            channels.values().removeIf(old -> old.latest != null && old.latest.request.timeNanos() < forgottenNanos);
+            channels.values()
+                    .removeIf(old -> old.latest != null && old.latest.request().timeNanos() < forgottenNanos);
             channel = new Channel(lane);
             channels.put(key, channel);
-        } else if (channel.latest != null && channel.latest.request.connection() != request.connection()) {
-            channel.unanswered.forEach(abandoned -> byRequest.remove(abandoned.request.sequence()));
+        } else if (channel.latest != null && channel.latest.request().connection() != request.connection()) {
+            channel.unanswered.forEach(pending::abandon);
             channel.unanswered.clear();
         }
         Exchange exchange = new Exchange(request, channel);
         channel.latest = exchange;
         channel.unanswered.add(exchange);
-        byRequest.put(request.sequence(), exchange);
+        pending.add(exchange);
+        advanced(exchange);
         return exchange;
     }
 
@@ -159,38 +153,32 @@ final class OpenExchanges {
 
     /** Records a response that has arrived at its link, and returns its exchange if that is one of a lane. */
     Optional<Exchange> onResponse(TraceMessage response) {
-        Exchange exchange = byRequest.get(response.request());
-        if (exchange == null) {
-            return Optional.empty();
-        }
-        exchange.stage = Stage.ON_LINK;
-        exchange.response = response;
-        for (MessageBody.Part part : response.body().partitions()) {
-            if (!part.error().equals(MessageBody.NO_ERROR)) {
-                exchange.errors = exchange.errors.isEmpty() ? new HashMap<>() : exchange.errors;
-                exchange.errors.put(part.partition(), part.error());
-            }
-            if (exchange.channel.lane == Lane.CONSUME) {
-                consumed.computeIfAbsent(part.partition(), _ -> new HashMap<>()).put(response.clientId(), exchange);
-                if (!part.error().equals(MessageBody.NO_ERROR)) {
-                    failedReads.put(part.partition(), exchange);
-                } else if (part instanceof FetchApi.Result result && result.bytes() > 0) {
-                    failedReads.remove(part.partition());
-                }
-            }
-        }
-        return Optional.of(exchange);
+        Optional<Exchange> found = pending.responded(response);
+        found.ifPresent(OpenExchanges::advanced);
+        found.filter(exchange -> exchange.channel.lane == Lane.CONSUME)
+                .ifPresent(exchange -> onRead(exchange, response));
+        return found;
     }
 
-    /** Records that the link has passed a message to its receiver. */
-    void onDelivered(TraceMessage message) {
-        boolean isRequest = message.body() instanceof MessageBody.RequestBody;
-        Exchange exchange = isRequest ? byRequest.get(message.sequence()) : byRequest.remove(message.request());
-        if (exchange != null && isRequest) {
-            exchange.stage = Stage.AT_BROKER;
+    private void onRead(Exchange exchange, TraceMessage response) {
+        for (MessageBody.Part part : response.body().partitions()) {
+            consumed.computeIfAbsent(part.partition(), _ -> new HashMap<>()).put(response.clientId(), exchange);
+            if (!part.error().equals(MessageBody.NO_ERROR)) {
+                failedReads.put(part.partition(), exchange);
+            } else if (part instanceof FetchApi.Result result && result.bytes() > 0) {
+                failedReads.remove(part.partition());
+            }
+        }
+    }
+
+    void onDelivery(MessageDelivery delivery) {
+        pending.delivered(delivery).ifPresent(OpenExchanges::advanced);
+    }
+
+    private static void advanced(Exchange exchange) {
+        if (exchange.isAtServer()) {
             exchange.channel.received = exchange;
-        } else if (exchange != null) {
-            exchange.stage = Stage.ANSWERED;
+        } else if (exchange.isDelivered()) {
             exchange.channel.unanswered.remove(exchange);
         }
     }
@@ -208,9 +196,10 @@ final class OpenExchanges {
         Map<String, Exchange> byConsumer = new HashMap<>(consumed.getOrDefault(partition, Map.of()));
         latest.filter(exchange -> exchange.position(partition).isPresent())
                 .forEach(exchange -> byConsumer.merge(
-                        exchange.request.clientId(),
+                        exchange.request().clientId(),
                         exchange,
-                        (one, other) -> one.request.sequence() > other.request.sequence() ? one : other));
+                        (one, other) ->
+                                one.request().sequence() > other.request().sequence() ? one : other));
         return last(
                 byConsumer.values().stream(),
                 exchange -> exchange.position(partition)
@@ -229,13 +218,15 @@ final class OpenExchanges {
                 channels.values().stream()
                         .filter(channel -> channel.lane == Lane.REPLICATE)
                         .flatMap(channel -> Stream.ofNullable(channel.received)),
-                exchange -> exchange.request.fromNode() == follower
-                        && exchange.request.toNode() == leader
+                exchange -> exchange.request().fromNode() == follower
+                        && exchange.request().toNode() == leader
                         && exchange.position(partition).isPresent());
     }
 
     private static Optional<Exchange> last(Stream<Exchange> exchanges, Predicate<Exchange> filter) {
-        return exchanges.filter(filter).max(Comparator.comparingLong(exchange -> exchange.request.sequence()));
+        return exchanges
+                .filter(filter)
+                .max(Comparator.comparingLong(exchange -> exchange.request().sequence()));
     }
 
     /** Returns the oldest Produce request that a broker has not answered, of the sender of a request. */

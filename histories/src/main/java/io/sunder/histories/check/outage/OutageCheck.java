@@ -128,6 +128,7 @@ public final class OutageCheck {
             case MetadataChange change -> leaders.onMetadata(change);
             case TraceGap _ -> endTrace();
             case MessageDelivery delivery -> {
+                exchanges.onDelivery(delivery);
                 TraceMessage message = held.remove(delivery.message());
                 if (message != null && delivery.delivered()) {
                     onDelivered(message);
@@ -151,7 +152,6 @@ public final class OutageCheck {
     }
 
     private void onDelivered(TraceMessage message) {
-        exchanges.onDelivered(message);
         leaders.onDelivered(message);
         quorum.onDelivered(message);
     }
