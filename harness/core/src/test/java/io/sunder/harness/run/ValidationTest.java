@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.broker.Capability;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.run.phase.TopicSetup;
 import io.sunder.harness.run.plan.RunSettings;
@@ -146,6 +147,17 @@ public class ValidationTest {
 
         assertThat(adapted.schedule().nodes()).extracting(NamedSelector::name).containsExactly("l");
         assertThat(adapted.faults()).hasSize(1);
+    }
+
+    @Test
+    void adaptingDoesNotDropTheLimitOfARemovedNode() {
+        for (String node : List.of("3", "three")) {
+            Scenario limited = scenario("tansu", "nodes: {three: 3}, max-follower-lag: {" + node + ": 1s}");
+
+            assertThatThrownBy(() -> Adaptation.of(limited, _ -> {}))
+                    .isInstanceOf(ScenarioException.class)
+                    .hasMessageContaining("max-follower-lag." + node);
+        }
     }
 
     @Test
