@@ -6,7 +6,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ValueOverlap;
 import io.sunder.histories.history.ApplicationContract;
-import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.HeaderJson;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistoryPacker;
 import io.sunder.histories.history.read.HistoryPacker.PackedPiece;
@@ -254,7 +254,7 @@ public final class MultiPassCheck {
                 .flatMap(piece -> piece.header().stream())
                 .findFirst()
                 .flatMap(json ->
-                        HistoryHeader.ofJson(JsonMapper.shared().readTree(json)).application());
+                        HeaderJson.read(JsonMapper.shared().readTree(json)).application());
         return partition ->
                 application.filter(contract -> contract.isInput(partition)).isPresent();
     }

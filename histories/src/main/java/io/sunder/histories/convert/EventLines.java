@@ -1,5 +1,6 @@
 package io.sunder.histories.convert;
 
+import io.sunder.histories.history.HeaderJson;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.read.Event;
@@ -26,7 +27,7 @@ final class EventLines {
     /** Sets the header, which decides what becomes of an event that cannot be used. */
     void header(JsonNode json) {
         try {
-            HistoryHeader header = HistoryHeader.ofJson(json);
+            HistoryHeader header = HeaderJson.read(json);
             parser.header(header);
             operations.header(header);
         } catch (IllegalArgumentException | ArithmeticException e) {

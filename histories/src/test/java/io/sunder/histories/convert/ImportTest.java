@@ -8,6 +8,7 @@ import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.convert.merge.ImportedEvents;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.ContractJson;
+import io.sunder.histories.history.HeaderJson;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.read.HistorySource;
@@ -167,7 +168,7 @@ class ImportTest {
     @Test
     void theContractOfOneTopicMayBeGiven() {
         var fields = ContractJson.parseFields(Map.of("acks", "1", "totals:retention-bytes", "107374182400"));
-        HistoryHeader header = HistoryHeader.ofJson(
+        HistoryHeader header = HeaderJson.read(
                 ImportedEvents.header("jepsen", List.of(HistorySource.of(Path.of("history.edn"))), fields));
         assertEquals(Acks.LEADER, header.judgedBy("totals-3").acks());
         assertEquals(

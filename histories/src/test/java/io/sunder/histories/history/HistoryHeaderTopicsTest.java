@@ -58,7 +58,8 @@ class HistoryHeaderTopicsTest {
 
     @Test
     void theHeaderIsReadAsItWasWritten() {
-        assertEquals(HEADER, HistoryHeader.ofJson(JSON.readTree(HEADER.toJson().toString())));
+        assertEquals(
+                HEADER, HeaderJson.read(JSON.readTree(HeaderJson.write(HEADER).toString())));
     }
 
     @Test
@@ -80,6 +81,6 @@ class HistoryHeaderTopicsTest {
     }
 
     private static HistoryHeader header(String fields) {
-        return HistoryHeader.ofJson(JSON.readTree("{\"format\":\"sunder-history/1\"," + fields + "}"));
+        return HeaderJson.read(JSON.readTree("{\"format\":\"sunder-history/1\"," + fields + "}"));
     }
 }

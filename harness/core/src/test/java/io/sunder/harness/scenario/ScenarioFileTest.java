@@ -20,6 +20,7 @@ import io.sunder.harness.fault.link.NetworkPartitionFault;
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.Condition;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.PartitionCondition;
 import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.link.Blackhole;
@@ -354,7 +355,8 @@ class ScenarioFileTest {
 
         assertEquals(
                 List.of(
-                        new Anchor.On(new Condition.IsrShrunk("orders-0"), Duration.ZERO, Duration.ofSeconds(20)),
+                        new Anchor.On(
+                                new PartitionCondition.IsrShrunk("orders-0"), Duration.ZERO, Duration.ofSeconds(20)),
                         new Anchor.On(
                                 new Condition.Reached(Condition.Stage.HEALED, "f1"),
                                 Duration.ZERO,
@@ -365,7 +367,7 @@ class ScenarioFileTest {
                                 Duration.ofSeconds(45)),
                         new Anchor.On(new Condition.Acked(500), Duration.ZERO, Duration.ofSeconds(45)),
                         new Anchor.On(
-                                new Condition.LeaderChanged("orders-0"),
+                                new PartitionCondition.LeaderChanged("orders-0"),
                                 Duration.ofSeconds(12),
                                 Duration.ZERO,
                                 Duration.ofSeconds(45))),

@@ -10,9 +10,9 @@ import io.sunder.extension.kafka.admin.ThrottleReplicationFault;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.nemesis.Anchor;
-import io.sunder.harness.fault.nemesis.Condition;
 import io.sunder.harness.fault.nemesis.FaultKinds;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.PartitionCondition;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.fault.random.NemesisKinds;
@@ -178,7 +178,7 @@ class RandomScheduleTest {
                 .flatMap(anchor -> anchor instanceof Anchor.On on ? Stream.of(on.condition()) : Stream.empty())
                 .map(Object::getClass)
                 .collect(Collectors.toSet());
-        assertEquals(Set.of(Condition.LeaderChanged.class, Condition.IsrShrunk.class), awaited);
+        assertEquals(Set.of(PartitionCondition.LeaderChanged.class, PartitionCondition.IsrShrunk.class), awaited);
     }
 
     @Test

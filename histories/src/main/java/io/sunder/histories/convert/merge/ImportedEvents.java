@@ -3,6 +3,7 @@ package io.sunder.histories.convert.merge;
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.HeaderJson;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
@@ -129,17 +130,15 @@ public final class ImportedEvents {
      * {@link ContractJson#parseFields} returns them.
      */
     public static ObjectNode header(String tool, List<HistorySource> sources, ObjectNode contractOverrides) {
-        ObjectNode header = new HistoryHeader(
-                        "imported/" + sources.get(0).name(),
-                        0,
-                        "imported",
-                        ContractJson.ofAllTopics(contractOverrides),
-                        contractOverrides.path(ContractJson.TOPICS).properties().stream()
-                                .map(topic -> new HeaderTopic(
-                                        topic.getKey(), 1, 1, ContractOverrides.ofJson(topic.getValue())))
-                                .toList(),
-                        new Expectations(1, OptionalLong.empty(), false))
-                .toJson();
+        ObjectNode header = HeaderJson.write(new HistoryHeader(
+                "imported/" + sources.get(0).name(),
+                0,
+                "imported",
+                ContractJson.ofAllTopics(contractOverrides),
+                contractOverrides.path(ContractJson.TOPICS).properties().stream()
+                        .map(topic -> new HeaderTopic(topic.getKey(), 1, 1, ContractOverrides.ofJson(topic.getValue())))
+                        .toList(),
+                new Expectations(1, OptionalLong.empty(), false)));
         SourceProfile.contractFields(tool)
                 .forEachEntry((field, known) -> header.withObject("contract")
                         .set(field, contractOverrides.has(field) ? contractOverrides.get(field) : known));

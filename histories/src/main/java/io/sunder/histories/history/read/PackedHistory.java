@@ -2,8 +2,8 @@ package io.sunder.histories.history.read;
 
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.HeaderJson;
 import io.sunder.histories.history.HistoryException;
-import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.event.LogBatch;
@@ -89,7 +89,7 @@ public final class PackedHistory {
         pieces.stream()
                 .flatMap(piece -> piece.header().stream())
                 .findFirst()
-                .map(json -> HistoryHeader.ofJson(tree(json)))
+                .map(json -> HeaderJson.read(tree(json)))
                 .ifPresent(header -> {
                     operations.header(header);
                     visitor.header(header);

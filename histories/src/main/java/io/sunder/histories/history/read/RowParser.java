@@ -1,5 +1,6 @@
 package io.sunder.histories.history.read;
 
+import io.sunder.histories.history.HeaderJson;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.event.ApplicationFormat;
@@ -80,7 +81,7 @@ final class RowParser implements Runnable, Rows.Handler {
     static Optional<HistoryHeader> first(JsonNode node, EventParser events, Event event) {
         if (node.has("format")) {
             try {
-                HistoryHeader header = HistoryHeader.ofJson(node);
+                HistoryHeader header = HeaderJson.read(node);
                 if (header.application().isPresent()) {
                     ApplicationFormat.required(); // otherwise only its input would be checked, and could pass
                 }

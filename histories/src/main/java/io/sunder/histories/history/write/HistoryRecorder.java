@@ -4,6 +4,7 @@ import static io.sunder.histories.history.LineBuffer.ascii;
 
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.HeaderJson;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.history.LineBuffer;
@@ -118,7 +119,7 @@ public final class HistoryRecorder implements AutoCloseable {
 
     static HistoryRecorder start(HistoryWriter writer, HistoryHeader header, LongSupplier nanosSinceStart) {
         HistoryRecorder recorder = new HistoryRecorder(writer, nanosSinceStart);
-        byte[] line = JSON.writeValueAsBytes(header.toJson());
+        byte[] line = JSON.writeValueAsBytes(HeaderJson.write(header));
         writer.lock().lock();
         try {
             writer.line().put(line).put('\n');

@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  * Watches an {@link EventCondition}. The trace's feed counts the events, and wakes the fault's thread. If the event is
  * a message that is still at its link, the link keeps it until this watch is closed.
  */
-final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
+final class EventWatch implements Watch, EventFeed.Subscriber {
     /** The condition. Its node names are replaced by ids before the subscription begins. */
     private volatile EventCondition condition;
 
-    private final Condition.RunState run;
+    private final RunState run;
     /** The watch of an {@code after} that is no event. An earlier event is counted here, so that none is missed. */
-    private final Optional<Condition.Watch> start;
+    private final Optional<Watch> start;
 
     private final CompletableFuture<FrameHandling> closed = new CompletableFuture<>();
     private Optional<EventFeed.Subscription> subscription = Optional.empty();
@@ -44,7 +44,7 @@ final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
     private volatile @Nullable ProtocolEvent event;
     private volatile boolean timedOut;
 
-    private EventWatch(EventCondition condition, Condition.RunState run) {
+    private EventWatch(EventCondition condition, RunState run) {
         this.condition = condition;
         this.run = run;
         this.start = condition
@@ -54,7 +54,7 @@ final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
         this.countsFrom = condition.after().isEmpty() ? run.clock().now() : null;
     }
 
-    static EventWatch start(EventCondition condition, Condition.RunState run) {
+    static EventWatch start(EventCondition condition, RunState run) {
         EventWatch watch = new EventWatch(condition, run);
         if (watch.start.isEmpty()) {
             watch.subscribe();
@@ -73,7 +73,7 @@ final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
 
     @Override
     public Optional<String> poll() {
-        if (countsFrom == null && start.flatMap(Condition.Watch::poll).isPresent()) {
+        if (countsFrom == null && start.flatMap(Watch::poll).isPresent()) {
             startCounting();
             subscribe();
         } else if (awaitsNames) {
@@ -101,8 +101,7 @@ final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
     @Override
     public boolean hasFired() {
         return event != null
-                || (countsFrom == null
-                        && start.filter(Condition.Watch::hasFired).isPresent());
+                || (countsFrom == null && start.filter(Watch::hasFired).isPresent());
     }
 
     @Override

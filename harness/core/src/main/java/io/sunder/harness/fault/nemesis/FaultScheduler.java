@@ -81,8 +81,8 @@ public final class FaultScheduler implements AutoCloseable {
             EventLog log,
             Function<String, RandomGenerator> random) {
         this.clock = clock;
-        Optional<Condition.RunState> run = Optional.of(
-                new Condition.RunState(roles, progress, this::find, this::isWaiting, this::areAllHealed, clock));
+        Optional<RunState> run =
+                Optional.of(new RunState(roles, progress, this::find, this::isWaiting, this::areAllHealed, clock));
         // Faults with the same trigger must draw the same nodes if its event does not occur.
         this.factory = spec -> new ScheduledFault(
                 spec,
@@ -99,8 +99,7 @@ public final class FaultScheduler implements AutoCloseable {
         this.faults = new CopyOnWriteArrayList<>(scheduled);
         Map<String, ScheduledFault> byId = new LinkedHashMap<>();
         scheduled.forEach(fault -> byId.put(fault.spec().id(), fault));
-        Condition.RunState ofSteps =
-                new Condition.RunState(roles, progress, this::find, this::isWaiting, this::areAllEarlierHealed, clock);
+        RunState ofSteps = new RunState(roles, progress, this::find, this::isWaiting, this::areAllEarlierHealed, clock);
         this.steps =
                 all.hasSteps() ? Optional.of(new StepSequence(all.entries(), byId, ofSteps, log)) : Optional.empty();
     }

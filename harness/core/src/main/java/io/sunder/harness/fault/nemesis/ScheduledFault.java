@@ -54,9 +54,9 @@ final class ScheduledFault {
     }
 
     private final FaultSpec spec;
-    private final Function<Condition.Watch, Optional<Prepared>> preparation;
+    private final Function<Watch, Optional<Prepared>> preparation;
     /** The state that triggers observe. Empty before the workload starts, when faults have no triggers. */
-    private final Optional<Condition.RunState> run;
+    private final Optional<RunState> run;
 
     private final FaultScheduler.EventLog log;
     private final NemesisClock clock;
@@ -72,7 +72,7 @@ final class ScheduledFault {
     private volatile @Nullable String trigger;
 
     /** Only the fault's thread uses the watch. */
-    private Condition.Watch watch = Optional::empty;
+    private Watch watch = Optional::empty;
 
     /** The time from the injection until the heal was due. Only the fault's thread uses it. */
     private Optional<Duration> asked = Optional.empty();
@@ -98,8 +98,8 @@ final class ScheduledFault {
 
     ScheduledFault(
             FaultSpec spec,
-            Function<Condition.Watch, Optional<Prepared>> preparation,
-            Optional<Condition.RunState> run,
+            Function<Watch, Optional<Prepared>> preparation,
+            Optional<RunState> run,
             FaultScheduler.EventLog log,
             NemesisClock clock) {
         this.spec = spec;

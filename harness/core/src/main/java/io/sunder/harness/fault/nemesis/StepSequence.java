@@ -31,7 +31,7 @@ final class StepSequence {
 
     private final List<ScheduleEntry> entries;
     private final Map<String, ScheduledFault> faultsById;
-    private final Condition.RunState run;
+    private final RunState run;
     private final FaultScheduler.EventLog log;
     private final NemesisClock clock;
 
@@ -40,7 +40,7 @@ final class StepSequence {
     private volatile @Nullable Duration ended;
 
     /** The watch of the current or the next wait. Only the thread of the steps uses it. */
-    private Optional<Condition.Watch> watch = Optional.empty();
+    private Optional<Watch> watch = Optional.empty();
 
     /** The index of the entry that is being taken. Only the thread of the steps uses it. */
     private int next;
@@ -51,7 +51,7 @@ final class StepSequence {
     StepSequence(
             List<ScheduleEntry> entries,
             Map<String, ScheduledFault> faultsById,
-            Condition.RunState run,
+            RunState run,
             FaultScheduler.EventLog log) {
         this.entries = entries;
         this.faultsById = faultsById;
@@ -205,7 +205,7 @@ final class StepSequence {
         Duration from = clock.now();
         Duration deadline = from.plus(
                 wait.within().orElseGet(() -> Wait.defaultLimit(run.roles().changeTimeout())));
-        Condition.Watch current = watch.orElseGet(() -> wait.condition().watchFromNow(run));
+        Watch current = watch.orElseGet(() -> wait.condition().watchFromNow(run));
         watch = Optional.of(current);
         boolean reached = poll();
         while (!reached && !stopped && clock.now().compareTo(deadline) < 0) {
@@ -238,7 +238,7 @@ final class StepSequence {
 
     private boolean poll() {
         try {
-            return watch.flatMap(Condition.Watch::poll).isPresent();
+            return watch.flatMap(Watch::poll).isPresent();
         } catch (SunderException | KafkaException e) {
             LOG.warn("could not poll the condition of a wait", e);
             return false;
@@ -246,7 +246,7 @@ final class StepSequence {
     }
 
     private void closeWatch() {
-        watch.ifPresent(Condition.Watch::close);
+        watch.ifPresent(Watch::close);
         watch = Optional.empty();
     }
 

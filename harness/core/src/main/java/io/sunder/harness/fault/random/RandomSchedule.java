@@ -13,6 +13,7 @@ import io.sunder.harness.fault.nemesis.Condition;
 import io.sunder.harness.fault.nemesis.EventCondition;
 import io.sunder.harness.fault.nemesis.EventFilter;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.PartitionCondition;
 import io.sunder.harness.fault.random.NemesisKind.Trait;
 import io.sunder.harness.link.Blackhole;
 import io.sunder.harness.link.Direction;
@@ -197,8 +198,8 @@ public final class RandomSchedule {
                 .map(aimed -> aimed.apply(victim))
                 .orElseGet(() -> draw(kind, partition, clientGroups, draws).fault());
         Condition trigger = switch (disabled) {
-            case LEADER, LAST_IN_ISR -> new Condition.LeaderChanged(partition);
-            case FOLLOWER, FOLLOWERS, ISR_FOLLOWER -> new Condition.IsrShrunk(partition);
+            case LEADER, LAST_IN_ISR -> new PartitionCondition.LeaderChanged(partition);
+            case FOLLOWER, FOLLOWERS, ISR_FOLLOWER -> new PartitionCondition.IsrShrunk(partition);
         };
         Duration delay = draws.between(Duration.ZERO, NemesisSpec.MARGIN);
         add(id, new Anchor.On(trigger, at, delay, min(at.plusSeconds(12), latestStart)), at, fault, kind);

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 class ConditionTest {
     private final FakeRoles roles = new FakeRoles();
 
-    private Condition.Watch trigger(Condition condition) {
-        return condition.watch(new Condition.RunState(
+    private Watch trigger(Condition condition) {
+        return condition.watch(new RunState(
                 roles,
                 () -> 0,
                 fault -> Optional.empty(),
@@ -28,7 +28,7 @@ class ConditionTest {
 
     @Test
     void seesAShrunkIsr() {
-        Condition.Watch trigger = trigger(new Condition.IsrShrunk("orders-0"));
+        Watch trigger = trigger(new PartitionCondition.IsrShrunk("orders-0"));
         assertEquals(Optional.empty(), trigger.poll());
         roles.isr = List.of(1, 3);
         assertEquals(Optional.of("the ISR of orders-0 is [1, 3]"), trigger.poll());
@@ -39,12 +39,13 @@ class ConditionTest {
         roles.leader = OptionalInt.empty();
         roles.isr = List.of();
         assertEquals(
-                Optional.empty(), trigger(new Condition.IsrShrunk("orders-0")).poll());
+                Optional.empty(),
+                trigger(new PartitionCondition.IsrShrunk("orders-0")).poll());
     }
 
     @Test
     void anIsrIsRestoredOnlyAfterItWasShrunk() {
-        Condition.Watch trigger = trigger(new Condition.IsrRestored("orders-0"));
+        Watch trigger = trigger(new PartitionCondition.IsrRestored("orders-0"));
         assertEquals(Optional.empty(), trigger.poll());
         roles.isr = List.of(1);
         assertEquals(Optional.empty(), trigger.poll());
@@ -54,7 +55,7 @@ class ConditionTest {
 
     @Test
     void aLeaderChangeRequiresANewLeader() {
-        Condition.Watch trigger = trigger(new Condition.LeaderChanged("orders-0"));
+        Watch trigger = trigger(new PartitionCondition.LeaderChanged("orders-0"));
         assertEquals(Optional.empty(), trigger.poll());
         roles.leader = OptionalInt.empty();
         assertEquals(Optional.empty(), trigger.poll());
@@ -78,15 +79,15 @@ class ConditionTest {
                 return lags.containsKey(replica) ? OptionalLong.of(lags.get(replica)) : OptionalLong.empty();
             }
         };
-        Condition.RunState run = new Condition.RunState(
+        RunState run = new RunState(
                 roles,
                 progress,
                 fault -> Optional.empty(),
                 fault -> true,
                 () -> false,
                 new NemesisClock(() -> Duration.ZERO));
-        Condition.Watch any = new Condition.Lag("orders-0", Optional.empty(), 100).watch(run);
-        Condition.Watch three = new Condition.Lag("orders-0", Optional.of(new Selector.ById(3)), 100).watch(run);
+        Watch any = new PartitionCondition.Lag("orders-0", Optional.empty(), 100).watch(run);
+        Watch three = new PartitionCondition.Lag("orders-0", Optional.of(new Selector.ById(3)), 100).watch(run);
 
         assertEquals(Optional.empty(), any.poll(), "the leader, and one with just as many");
         lags.put(2, 101L);
@@ -98,7 +99,7 @@ class ConditionTest {
 
     @Test
     void anIsrIsRestoredAfterALeaderlessPeriodButNotAfterMissingResponses() {
-        Condition.Watch trigger = trigger(new Condition.IsrRestored("orders-0"));
+        Watch trigger = trigger(new PartitionCondition.IsrRestored("orders-0"));
         roles.leader = OptionalInt.empty();
         roles.replicas = List.of();
         assertEquals(Optional.empty(), trigger.poll());

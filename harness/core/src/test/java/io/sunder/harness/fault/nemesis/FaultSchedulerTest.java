@@ -453,7 +453,7 @@ class FaultSchedulerTest {
 
     @Test
     void theEndOfTheRunEndsTheWaitForATrigger() {
-        start(on("f1", new Condition.IsrShrunk("orders-0"), 45_000));
+        start(on("f1", new PartitionCondition.IsrShrunk("orders-0"), 45_000));
         clock.runUntilMs(1000);
         nemesis.healAll();
 
