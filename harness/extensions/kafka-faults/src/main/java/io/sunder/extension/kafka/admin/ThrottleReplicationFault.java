@@ -131,6 +131,12 @@ public record ThrottleReplicationFault(String partition, long bytesPerSecond) im
             return proof;
         }
 
+        /** The followers' figures can name a throttle on less evidence, so this says what a witness takes. */
+        @Override
+        public Optional<String> whyNoWitness() {
+            return Optional.of(meter.requirement());
+        }
+
         @Override
         public void heal() {
             active = false;
@@ -171,6 +177,16 @@ public record ThrottleReplicationFault(String partition, long bytesPerSecond) im
             this.bytesPerSecond = fault.bytesPerSecond();
         }
 
+        /** Says what no sample has shown. */
+        String requirement() {
+            return "no follower outside the ISR, without a fault on its link, was held at least " + minLagBytes()
+                    + " bytes behind for two seconds";
+        }
+
+        private long minLagBytes() {
+            return Math.max(MIN_LAG_BYTES, bytesPerSecond);
+        }
+
         /** Samples the replicas, and returns a witness if a follower has been throttled for the entire window. */
         Optional<String> poll() {
             OptionalInt leader = roles.leader(partition);
@@ -191,9 +207,7 @@ public record ThrottleReplicationFault(String partition, long bytesPerSecond) im
         private Optional<String> poll(int follower, int leader, ReplicaSizes sizes) {
             Long leaderBytes = sizes.bytes().get(leader);
             Long followerBytes = sizes.bytes().get(follower);
-            if (leaderBytes == null
-                    || followerBytes == null
-                    || leaderBytes - followerBytes < Math.max(MIN_LAG_BYTES, bytesPerSecond)) {
+            if (leaderBytes == null || followerBytes == null || leaderBytes - followerBytes < minLagBytes()) {
                 starts.remove(follower);
                 return Optional.empty();
             }

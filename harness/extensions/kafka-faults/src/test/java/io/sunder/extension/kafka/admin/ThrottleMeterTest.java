@@ -65,6 +65,13 @@ class ThrottleMeterTest {
     }
 
     @Test
+    void aLagBelowTheQuotaOfOneSecondIsNoWitness() {
+        at(0, 119_999, 100_000);
+        assertTrue(at(3000, 119_999, 100_000).isEmpty());
+        assertTrue(meter.requirement().contains("20000 bytes"));
+    }
+
+    @Test
     void anInSyncFollowerIsNotThrottled() {
         roles.isr = List.of(1, 2, 3);
         assertTrue(at(0, 500_000, 100_000).isEmpty());
