@@ -42,10 +42,14 @@ final class Bottlenecks {
         private long nanos;
         private long pauseNanos;
         private long longestNanos;
+        private Moment endOfLongest;
         private long parts;
         private long lagNanos;
         private long bytes;
+        /** The leader during the longest part. */
         private int leader;
+
+        private long leaderNanos;
         private Optional<String> error = Optional.empty();
 
         Span(Moment from) {
@@ -54,9 +58,10 @@ final class Bottlenecks {
             last = from;
             middle = from;
             nextMiddle = from;
+            endOfLongest = from;
         }
 
-        void add(Kind kind, Moment from, Moment to) {
+        void add(Kind kind, int ledBy, Moment from, Moment to) {
             // Fetches that a link drops do not end a pause.
             pauseNanos = (kind == Kind.NO_FETCH && parts > 0 && from.copiedBytes == last.copiedBytes)
                     ? pauseNanos
@@ -68,23 +73,32 @@ final class Bottlenecks {
             lastBegun = from;
             last = to;
             nanos += to.nanos - from.nanos;
-            longestNanos = Math.max(longestNanos, to.nanos - pauseNanos);
+            if (to.nanos - pauseNanos > longestNanos) {
+                longestNanos = to.nanos - pauseNanos;
+                endOfLongest = to;
+            }
+            if (to.nanos - from.nanos > leaderNanos) {
+                leaderNanos = to.nanos - from.nanos;
+                leader = ledBy;
+            }
             parts++;
         }
 
         Bottleneck result(Kind kind) {
-            long change = last.gap() - middle.gap();
-            boolean steady = Math.abs(change) <= STEADY_SHARE * (last.leaderEnd - middle.leaderEnd);
+            boolean pauses = kind == Kind.NO_FETCH || kind == Kind.ERRORS;
+            // Short pauses while the follower catches up say nothing about the gap that a long one has caused.
+            Moment end = (pauses && 2 * longestNanos > last.nanos - first.nanos) ? endOfLongest : last;
+            long change = end.gap() - middle.gap();
+            boolean steady = Math.abs(change) <= STEADY_SHARE * (end.leaderEnd - middle.leaderEnd);
             // A heal cuts the last fetch short, so that it would overstate the rate.
             long measuredNanos = lastBegun.nanos - first.nanos;
-            boolean pauses = kind == Kind.NO_FETCH || kind == Kind.ERRORS;
             return new Bottleneck(
                     kind,
                     leader,
                     first.nanos / NANOS_PER_MS,
-                    last.nanos / NANOS_PER_MS,
+                    end.nanos / NANOS_PER_MS,
                     steady ? Trend.STEADY : change > 0 ? Trend.GREW : Trend.SHRANK,
-                    last.gap(),
+                    end.gap(),
                     Math.round(
                             measuredNanos * 4 < nanos
                                     ? 1e9 * (last.copiedBytes - first.copiedBytes) / (last.nanos - first.nanos)
@@ -108,9 +122,9 @@ final class Bottlenecks {
      */
     void add(Kind kind, int leader, Moment from, Moment to, long ageNanos, long bytes, Optional<String> error) {
         Span span = spans.computeIfAbsent(kind, _ -> new Span(from));
-        span.add(kind, from, to);
+        span.add(kind, leader, from, to);
         span.bytes += bytes;
-        span.leader = leader;
+
         span.lagNanos = Math.max(span.lagNanos, ageNanos);
         span.error = error.or(() -> span.error);
         lagNanos = Math.max(lagNanos, ageNanos);

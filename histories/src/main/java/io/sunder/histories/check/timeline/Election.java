@@ -49,11 +49,6 @@ public record Election(
         return from != to || afterMissedEpochs;
     }
 
-    /** Returns whether the leader only returned from a disk fault, and resumed its epoch. */
-    public boolean isRestart() {
-        return !changesLeader() && !afterOffline;
-    }
-
     /** Returns whether the new leader was observed to be neither in the ISR nor an eligible leader replica. */
     public boolean unclean() {
         // The last member leaves the ISR for the eligible leader replicas, and loses that place too if it crashed.

@@ -67,6 +67,15 @@ class FollowerFiguresTest {
     }
 
     @Test
+    void aShortPauseWhileItCatchesUpDoesNotHideTheGapOfALongOne() {
+        IntStream.rangeClosed(1, 4).forEach(second -> run.write(1000L * second, 2));
+        trace.at(6000, 0).fetched(trace.fetch(3, 1, 0, 0, -1), 0, batch(0, 2, 0));
+        trace.at(6200, 0);
+        run.copy(3, 3, 4);
+        assertThat(onlyBottleneck()).returns(4L, Bottleneck::gap).returns(Trend.GREW, Bottleneck::trend);
+    }
+
+    @Test
     void followersThatGetNoRecordsShareARowAndNeedNoSentence() {
         run.write(1000);
         TraceMessage request = trace.fetch(2, 1, 0, 0, -1);
