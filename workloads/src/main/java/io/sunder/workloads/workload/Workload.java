@@ -22,8 +22,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * readers of each broker's local logs, and a final read. A subclass adds its settings, its consumers, its requirements
  * on the cluster and its effect on the contract.
  *
- * <p>To add a workload, write a subclass and list it in {@link #all()}, from which {@code docs/reference/scenarios.md}
- * is generated.
+ * <p>To add a workload, write a subclass and list it in {@link #all()}, from which the table of settings in
+ * {@code docs/reference/scenarios.md} is generated.
  */
 public abstract class Workload {
     public static final Setting<Integer> PRODUCERS = Setting.number("producers", 4, 0, 1_000, "number of producers");

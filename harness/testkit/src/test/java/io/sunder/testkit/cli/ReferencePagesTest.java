@@ -15,7 +15,6 @@ import io.sunder.harness.broker.TargetFileSyntax;
 import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.fault.nemesis.FaultKinds;
-import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.KeySyntax;
 import io.sunder.harness.io.yaml.YamlValue;
@@ -52,17 +51,13 @@ class ReferencePagesTest {
     private static final String REWRITE = "sunder.docs.rewrite";
 
     @Test
-    void faultsAreUpToDate() throws IOException {
+    void theExamplesOfFaultsAreUpToDate() throws IOException {
         assertSection(
                 "reference/faults.md",
                 "faults",
-                table(
-                        "Fault | Description and keys | Example",
-                        FaultKinds.ALL.stream()
-                                .map(kind -> row(
-                                        code(kind.name()),
-                                        kind.description(),
-                                        code(kind.name() + ": " + kind.example())))));
+                FaultKinds.ALL.stream()
+                        .map(kind -> kind.name() + ": " + kind.example() + "\n")
+                        .collect(Collectors.joining("", "```yml\n", "```\n")));
     }
 
     @Test
@@ -90,16 +85,6 @@ class ReferencePagesTest {
     void jsonSchemasAreUpToDate() throws IOException {
         assertPage(DOCS.resolve("reference/sunder-scenario.schema.json"), ScenarioSyntax.jsonSchema());
         assertPage(DOCS.resolve("reference/sunder-target.schema.json"), TargetFileSyntax.jsonSchema());
-    }
-
-    @Test
-    void randomFaultsAreUpToDate() throws IOException {
-        assertSection(
-                "reference/faults.md",
-                "nemeses",
-                table(
-                        "Kind | Faults",
-                        NemesisKinds.ALL.stream().map(kind -> row(code(kind.label()), kind.description()))));
     }
 
     @Test
@@ -164,14 +149,12 @@ class ReferencePagesTest {
     }
 
     @Test
-    void workloadsAreUpToDate() throws IOException {
-        Stream<String> kinds = WorkloadParser.ALL.stream().map(one -> row(code(one.name()), one.description()));
+    void theSettingsOfWorkloadsAreUpToDate() throws IOException {
         Stream<String> settings = WorkloadParser.ALL.stream()
                 .flatMap(one -> one.settings().stream())
                 .distinct()
                 .map(ReferencePagesTest::setting);
 
-        assertSection("reference/scenarios.md", "workloads", table("Workload | Description", kinds));
         assertSection(
                 "reference/scenarios.md",
                 "workload-settings",

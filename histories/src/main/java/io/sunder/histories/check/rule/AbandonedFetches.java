@@ -30,7 +30,7 @@ import java.util.stream.LongStream;
  * The partitions that followers have given up because of an injected error. Kafka's fetcher retries after every error
  * except FENCED_LEADER_EPOCH. That one marks the partition as failed ({@code AbstractFetcherThread.onPartitionFenced}),
  * until a new leader epoch adds it to a fetcher again ({@code ReplicaManager.applyLocalFollowersDelta}). See
- * {@code docs/reference/faults.md#errors}.
+ * {@code docs/contributing/contract/faults.md#injected-errors}.
  */
 public final class AbandonedFetches {
     private static final String FENCED = "FENCED_LEADER_EPOCH";

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /**
  * The positions at which a link has told consumers that they are out of range, so that {@code auto.offset.reset}
- * applied. The trace is read on first use. See {@code docs/reference/faults.md#errors}.
+ * applied. The trace is read on first use. See {@code docs/contributing/contract/faults.md#injected-errors}.
  */
 public final class InjectedResets {
     private final TraceFile trace;
