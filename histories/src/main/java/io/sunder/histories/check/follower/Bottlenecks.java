@@ -121,6 +121,9 @@ final class Bottlenecks {
      * @param bytes what a fetch that ends with it has brought
      */
     void add(Kind kind, int leader, Moment from, Moment to, long ageNanos, long bytes, Optional<String> error) {
+        if (kind == Kind.LINK && bytes == 0 && ageNanos > 2 * lagNanos) {
+            spans.remove(kind); // the lag is due to a fetch that the link has lost, and not to the slow ones before it
+        }
         Span span = spans.computeIfAbsent(kind, _ -> new Span(from));
         span.add(kind, leader, from, to);
         span.bytes += bytes;

@@ -76,6 +76,20 @@ class FollowerFiguresTest {
     }
 
     @Test
+    void aLostResponseIsNotAveragedWithTheSlowOnesBeforeIt() {
+        run.write(1000, 2);
+        run.write(1010, 2);
+        TraceMessage slow = trace.fetch(3, 1, 0, 0, -1);
+        TraceMessage response = trace.next(Handling.HELD).fetched(slow, 0, batch(0, 0, 0));
+        trace.at(1300, 0).deliver(response, true);
+        TraceMessage lost = trace.fetch(3, 1, 1, 0, 0);
+        trace.next(Handling.DROPPED).fetched(lost, 0, batch(1, 1, 0));
+        trace.at(6000, 0);
+        run.copy(3, 1, 2);
+        assertThat(onlyBottleneck()).returns(Kind.LINK, Bottleneck::kind).returns(0L, Bottleneck::bytesPerFetch);
+    }
+
+    @Test
     void followersThatGetNoRecordsShareARowAndNeedNoSentence() {
         run.write(1000);
         TraceMessage request = trace.fetch(2, 1, 0, 0, -1);
