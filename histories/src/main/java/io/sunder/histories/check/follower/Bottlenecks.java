@@ -4,7 +4,7 @@ import io.sunder.histories.verdict.Bottleneck;
 import io.sunder.histories.verdict.Bottleneck.Kind;
 import io.sunder.histories.verdict.Bottleneck.Trend;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,7 +109,14 @@ final class Bottlenecks {
         }
     }
 
-    private final Map<Kind, Span> spans = new EnumMap<>(Kind.class);
+    /**
+     * What limits a follower.
+     *
+     * @param delayed whether a slow link makes the fetch size count. The catch-up after its heal is another span
+     */
+    record Limit(Kind kind, boolean delayed) {}
+
+    private final Map<Limit, Span> spans = new LinkedHashMap<>();
     private long lagNanos;
     private long worstLagNanos;
     private List<Bottleneck> worst = List.of();
@@ -120,12 +127,12 @@ final class Bottlenecks {
      * @param ageNanos the follower's lag at its end
      * @param bytes what a fetch that ends with it has brought
      */
-    void add(Kind kind, int leader, Moment from, Moment to, long ageNanos, long bytes, Optional<String> error) {
-        if (kind == Kind.LINK && bytes == 0 && ageNanos > 2 * lagNanos) {
-            spans.remove(kind); // the lag is due to a fetch that the link has lost, and not to the slow ones before it
+    void add(Limit limit, int leader, Moment from, Moment to, long ageNanos, long bytes, Optional<String> error) {
+        if (limit.kind() == Kind.LINK && bytes == 0 && ageNanos > 2 * lagNanos) {
+            spans.remove(limit); // the lag is due to a fetch that the link has lost, and not to the slow ones before it
         }
-        Span span = spans.computeIfAbsent(kind, _ -> new Span(from));
-        span.add(kind, leader, from, to);
+        Span span = spans.computeIfAbsent(limit, _ -> new Span(from));
+        span.add(limit.kind(), leader, from, to);
         span.bytes += bytes;
 
         span.lagNanos = Math.max(span.lagNanos, ageNanos);
@@ -141,7 +148,7 @@ final class Bottlenecks {
             long total = spans.values().stream().mapToLong(span -> span.nanos).sum();
             worst = spans.entrySet().stream()
                     .filter(entry -> entry.getValue().nanos >= MIN_SHARE * total)
-                    .map(entry -> entry.getValue().result(entry.getKey()))
+                    .map(entry -> entry.getValue().result(entry.getKey().kind()))
                     .sorted(Comparator.comparingLong(Bottleneck::fromMs))
                     .toList();
         }

@@ -62,8 +62,7 @@ public final class FetchExchange extends TracedExchange {
         if (bytes == 0 && !full && !inIsr && lackedSinceNanos <= arrivedNanos) {
             return Kind.THROTTLE; // Kafka throttles only the followers outside the ISR
         }
-        boolean slowed = request.handling() == Handling.HELD || response.handling() == Handling.HELD;
-        boolean shownLate = slowed && response.bytes() > LINK_BUFFER_BYTES;
+        boolean shownLate = isSlowed() && response.bytes() > LINK_BUFFER_BYTES;
         long respondedNanos = shownLate ? arrivedNanos : response.timeNanos();
         long requestNanos = arrivedNanos - request.timeNanos();
         long linkNanos = requestNanos + deliveredNanos() - respondedNanos;
@@ -73,6 +72,14 @@ public final class FetchExchange extends TracedExchange {
             return full && sizeIsFree ? Kind.FETCH_SIZE : Kind.LINK;
         }
         return full && leaderNanos < PROMPT_NANOS ? Kind.FETCH_SIZE : Kind.LEADER;
+    }
+
+    /** Returns whether a link has held the request or the response. */
+    boolean isSlowed() {
+        return request().handling() == Handling.HELD
+                || response()
+                        .filter(message -> message.handling() == Handling.HELD)
+                        .isPresent();
     }
 
     private int maxBytes() {

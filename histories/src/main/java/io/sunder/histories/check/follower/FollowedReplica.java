@@ -1,5 +1,6 @@
 package io.sunder.histories.check.follower;
 
+import io.sunder.histories.check.follower.Bottlenecks.Limit;
 import io.sunder.histories.check.follower.Bottlenecks.Moment;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.verdict.Bottleneck;
@@ -190,17 +191,19 @@ final class FollowedReplica {
                 : exchange.bottleneck(position, since, !absences.isAbsent(), ownFaultUntilNanos);
         // A fetch that never reaches the leader continues the pause before it.
         long pauseEnd = kind == Kind.NO_FETCH && pause == Kind.NO_FETCH ? nanos : sent;
-        add(pause, leader, offset, from, pauseEnd, 0, error);
+        add(new Limit(pause, false), leader, offset, from, pauseEnd, 0, error);
         if (exchange != null && position != null) {
-            add(kind, leader, offset, pauseEnd, nanos, bytes, exchange.error(position.partition()));
+            Limit limit = new Limit(kind, kind == Kind.FETCH_SIZE && exchange.isSlowed());
+            add(limit, leader, offset, pauseEnd, nanos, bytes, exchange.error(position.partition()));
         }
         return kind;
     }
 
-    private void add(Kind kind, int leader, long offset, long from, long to, int bytes, Optional<String> code) {
+    private void add(Limit limit, int leader, long offset, long from, long to, int bytes, Optional<String> code) {
+        Kind kind = limit.kind();
         if (to - from > (kind == Kind.NO_FETCH || kind == Kind.LEADER ? PROMPT_NANOS : 0)) {
             bottlenecks.add(
-                    kind,
+                    limit,
                     leader,
                     new Moment(from, log.endOffsetAt(from - 1), offset, copiedBytes),
                     new Moment(to, log.endOffsetAt(to), offset, copiedBytes + bytes),

@@ -224,6 +224,33 @@ class FollowerFiguresTest {
                 .returns(100L, Bottleneck::copiedBytesPerSecond);
     }
 
+    @Test
+    void theCatchUpAfterADelayDoesNotCountForTheRateDuringIt() {
+        IntStream.range(0, 16).forEach(i -> run.write(1000 + 100L * i, 2));
+        long now = 1001;
+        for (int offset = 0; offset < 16; offset++) {
+            var position = new FetchApi.Position("orders-0", offset, 0, 0, 0, 100);
+            var body = new FetchApi.Request(3, -1, false, 500, 1, 1 << 20, List.of(position));
+            Handling handling = offset < 4 ? Handling.HELD : Handling.FORWARDED;
+            long oneWayMs = offset < 4 ? 250 : 5;
+            TraceMessage request = trace.at(now, 0).next(handling).request(3, 1, body);
+            if (handling == Handling.HELD) {
+                trace.at(now + oneWayMs, 0).deliver(request, true);
+            }
+            TraceMessage response =
+                    trace.at(now + oneWayMs, 0).next(handling).fetched(request, 16, batch(offset, offset, 0));
+            now += 2 * oneWayMs;
+            if (handling == Handling.HELD) {
+                trace.at(now, 0).deliver(response, true);
+            }
+        }
+        trace.at(now, 0).fetch(3, 1, 16, 0, 0);
+        assertThat(onlyBottleneck())
+                .returns(Kind.FETCH_SIZE, Bottleneck::kind)
+                .returns(Trend.GREW, Bottleneck::trend)
+                .returns(200L, Bottleneck::copiedBytesPerSecond);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "100, 200, 0, 200, FETCH_SIZE",
