@@ -2,10 +2,10 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.run.directory.RunDirectory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -48,22 +48,18 @@ public final class SavedVerdict {
         return json.requiredAt("/operations/" + operation + "/ok").asLong();
     }
 
-    /** Returns the rate at which a broker copied all its disturbed partitions. */
-    public long copiedBytesPerSecond(int broker) {
-        return disturbed(broker)
-                .mapToLong(replica -> replica.path("copied-bytes-per-second").asLong())
-                .sum();
+    /** Returns when the first fault began, on the clock of the history and the trace. */
+    public Duration firstFaultTime() {
+        return Duration.ofMillis(json.requiredAt("/faults/0/begin-ms").asLong());
     }
 
     /** Returns whether a broker has left an ISR. */
     public boolean leftIsr(int broker) {
-        return disturbed(broker).anyMatch(replica -> !replica.path("isr-exits").isEmpty());
-    }
 
-    private Stream<JsonNode> disturbed(int broker) {
         return json.requiredAt("/followers/disturbed")
                 .valueStream()
-                .filter(replica -> replica.required("broker").asInt() == broker);
+                .anyMatch(replica -> replica.required("broker").asInt() == broker
+                        && !replica.path("isr-exits").isEmpty());
     }
 
     /** Returns the ids of the faults that have a witness. */

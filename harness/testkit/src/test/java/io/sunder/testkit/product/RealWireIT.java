@@ -8,6 +8,9 @@ import io.sunder.harness.cli.SavedVerdict;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.files.CacheDirectory;
+import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceMessage;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
@@ -41,6 +45,7 @@ class RealWireIT {
             faults:
               - wait: {acked: 50}
             """;
+    private static final int FAULT_SECONDS = 20;
     private static final String LAG_LIMIT = "replica.lag.time.max.ms=10000 ";
     private static final List<String> TIMEOUTS = List.of("due to request timeout", "socket connection setup timeout");
     private static final String SIMULATION = "--runtime=simulation";
@@ -139,8 +144,21 @@ class RealWireIT {
         return directory.resolve("store");
     }
 
+    /** Measures the rate in the trace, because a follower that keeps up has no figures of its own. */
     private static Follower follower(Path store) {
         SavedVerdict verdict = SavedVerdict.latest(store);
-        return new Follower(verdict.copiedBytesPerSecond(2), verdict.leftIsr(2));
+        Duration start = verdict.firstFaultTime();
+        LongAdder bytes = new LongAdder();
+        TraceFile.at(store.resolve("latest").resolve(TraceFile.NAME)).read(entry -> {
+            if (entry instanceof TraceMessage message
+                    && message.body() instanceof FetchApi.Response response
+                    && message.to().equals("2")
+                    && message.from().equals("1")
+                    && message.timeNanos() > start.toNanos()
+                    && message.timeNanos() < start.plusSeconds(FAULT_SECONDS).toNanos()) {
+                response.partitions().forEach(partition -> bytes.add(partition.bytes()));
+            }
+        });
+        return new Follower(bytes.sum() / FAULT_SECONDS, verdict.leftIsr(2));
     }
 }

@@ -22,10 +22,10 @@ record WindowToxic(long roundTrip, long upstreamBytes, long downstreamBytes) imp
     private static final int UNPACED_BYTES = 14_600;
 
     /**
-     * The share of a round trip over which a burst leaves. Linux's CUBIC sends it at once, and BBR takes half a round
-     * trip. This value is within a quarter of the throughput of both.
+     * The share of a round trip over which a burst leaves. Linux takes up to 0.3 with CUBIC, and 0.6 with
+     * BBR.
      */
-    private static final double PACING = 0.3;
+    private static final double PACING = 0.4;
 
     private static final int PIECES_PER_BURST = 16;
 
