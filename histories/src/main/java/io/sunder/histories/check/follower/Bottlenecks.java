@@ -19,6 +19,9 @@ final class Bottlenecks {
     /** A kind is named if it has this share of a period, and the lag reaches this share of its peak during it. */
     private static final double MIN_SHARE = 0.2;
 
+    /** A shorter time of empty responses is no evidence of a throttle: a busy leader may not have appended yet. */
+    private static final long MIN_THROTTLE_NANOS = 2_000_000_000L;
+
     /** A gap is steady if it changes by less than this share of the records that the leader appends. */
     private static final double STEADY_SHARE = 0.1;
 
@@ -148,6 +151,8 @@ final class Bottlenecks {
             long total = spans.values().stream().mapToLong(span -> span.nanos).sum();
             worst = spans.entrySet().stream()
                     .filter(entry -> entry.getValue().nanos >= MIN_SHARE * total)
+                    .filter(entry ->
+                            entry.getKey().kind() != Kind.THROTTLE || entry.getValue().nanos >= MIN_THROTTLE_NANOS)
                     .map(entry -> entry.getValue().result(entry.getKey().kind()))
                     .sorted(Comparator.comparingLong(Bottleneck::fromMs))
                     .toList();

@@ -209,6 +209,19 @@ class FollowerFiguresTest {
     }
 
     @Test
+    void oneEmptyResponseIsNoEvidenceOfAThrottle() {
+        run.events = OUTSIDE;
+        run.write(1000, 2);
+        TraceMessage request = trace.fetch(3, 1, 0, 0, -1);
+        trace.at(2500, 0).fetched(request, 1);
+        run.copy(3, 0, 1);
+        assertThat(run.verdict().followers().disturbed())
+                .isNotEmpty()
+                .flatMap(FollowerResult::bottlenecks)
+                .isEmpty();
+    }
+
+    @Test
     void aFollowerThatLeavesThePartitionOutForAWhileKeepsToAThrottle() {
         run.events = OUTSIDE;
         IntStream.range(0, 9).forEach(i -> run.write(1000 + 10L * i, 2));
