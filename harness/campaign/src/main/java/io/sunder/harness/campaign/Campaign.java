@@ -23,14 +23,20 @@ import io.sunder.harness.io.files.FolderKind;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
-import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.Matrix;
+import io.sunder.harness.scenario.MatrixCell;
+import io.sunder.harness.scenario.Overrides;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioLibrary;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,20 +72,17 @@ public final class Campaign {
 
     private Supplier<List<String>> skipped = List::of;
     private Consumer<ClusterRuntime> preparation = runtime -> {};
-    private RunConfigurer configurer = (source, text, store) -> new RunSettings(
-            ScenarioFile.parse(source, text), store, new LinkEngine.Auto(), RunSettings.DEFAULT_READY_TIMEOUT);
+    private Optional<FailedRuns> failed = Optional.empty();
+    private Function<String, List<MatrixCell>> reader =
+            source -> Matrix.cells(source, ScenarioLibrary.resolve(source), List.of());
+    private RunConfigurer configurer = (cell, store) -> new RunSettings(
+            cell.compile(Overrides.NONE), store, new LinkEngine.Auto(), RunSettings.DEFAULT_READY_TIMEOUT);
 
     /** Decides how a scenario is run. The campaign sets only the seed. */
     @FunctionalInterface
     public interface RunConfigurer {
-        /**
-         * Returns the settings for the runs of a scenario.
-         *
-         * @param source the scenario's file, or its name in the library
-         * @param text the scenario's YAML
-         * @param store the directory for the runs
-         */
-        RunSettings settings(String source, String text, Path store);
+        /** Returns the settings for the runs of a scenario, which go into the directory {@code store}. */
+        RunSettings settings(MatrixCell cell, Path store);
     }
 
     /**
@@ -153,6 +156,22 @@ public final class Campaign {
         return this;
     }
 
+    /**
+     * Performs only the runs that have not passed in an earlier campaign, given the {@link #baseline} that is set.
+     *
+     * @throws UsageException if the directory has no such run
+     */
+    public Campaign failedIn(Path earlier) {
+        this.failed = Optional.of(FailedRuns.read(earlier, baseline));
+        return this;
+    }
+
+    /** Changes how a file, or a name in the library, becomes scenarios. */
+    public Campaign readWith(Function<String, List<MatrixCell>> reader) {
+        this.reader = reader;
+        return this;
+    }
+
     /** Changes how scenarios are run. */
     public Campaign configure(RunConfigurer configurer) {
         this.configurer = configurer;
@@ -179,10 +198,13 @@ public final class Campaign {
      * @throws UsageException if the shard has no run, or if the directory is in use or has results of other settings
      */
     public CampaignReport run(ParallelRunner runner, ResultListener listener) throws InterruptedException {
-        CampaignSources scenarios = new CampaignSources(sources, configurer, new RunStore(path).root(), reference);
-        List<RunKey> entries = seeds.map(scenarios::entries).orElseGet(scenarios::entries);
+        CampaignSources scenarios =
+                new CampaignSources(sources, reader, configurer, new RunStore(path).root(), reference);
+        List<RunKey> entries = entries(scenarios.scenarios());
         String seedText = seeds.map(Seeds::text).orElseGet(() -> listSeeds(entries));
-        CampaignPlan all = new CampaignPlan(entries, seedText, scenarios.identities(), skipped.get());
+        List<String> untested = new ArrayList<>(skipped.get());
+        failed.ifPresent(earlier -> untested.addAll(earlier.leftOut(entries)));
+        CampaignPlan all = new CampaignPlan(entries, seedText, scenarios.identities(), untested);
         CampaignPlan plan = all.withEntries(shard.of(all.entries()));
         if (plan.entries().isEmpty()) {
             throw new UsageException("shard " + shard + " has no runs; use fewer shards or more seeds");
@@ -191,7 +213,8 @@ public final class Campaign {
         if (!budget.isZero()) {
             scenarios.runtimes().forEach(preparation);
         }
-        List<Path> inputs = sources.stream().map(Path::of).toList();
+        List<Path> inputs = Stream.concat(sources.stream().map(Path::of), failed.map(FailedRuns::file).stream())
+                .toList();
         try (CampaignDirectory directory = CampaignDirectory.lock(path, FolderKind.CAMPAIGN, inputs)) {
             ResultFile results = directory.results();
             Optional<String> caveat = fresh ? Optional.empty() : checkReuse(scenarios, plan, results);
@@ -226,6 +249,29 @@ public final class Campaign {
             return directory.summarize(
                     previous.map(earlier -> earlier.compare(report)).orElse(report));
         }
+    }
+
+    /** Returns the number of runs that this campaign, or its shard, has with some scenarios. */
+    public int countRuns(List<Scenario> scenarios) {
+        return shard.of(entries(scenarios)).size();
+    }
+
+    /** Returns the runs of all shards. They are ordered by seed, so that a short budget reaches all scenarios. */
+    private List<RunKey> entries(List<Scenario> scenarios) {
+        List<String> names = scenarios.stream().map(Scenario::name).toList();
+        Optional<List<Long>> given = seeds.map(Seeds::values);
+        if (failed.isPresent()) {
+            return failed.get()
+                    .select(key -> names.contains(key.scenario())
+                            && (given.isEmpty() || given.get().contains(key.seed())));
+        } else if (given.isPresent()) {
+            return given.get().stream()
+                    .flatMap(seed -> names.stream().map(name -> new RunKey(name, seed)))
+                    .toList();
+        }
+        return scenarios.stream()
+                .map(each -> new RunKey(each.name(), each.seed()))
+                .toList();
     }
 
     private static String listSeeds(List<RunKey> entries) {

@@ -12,28 +12,29 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.scenario.MatrixCell;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioDocument;
-import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.scenario.ScenarioLibrary;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The scenarios of a campaign, found in files, directories and the library. */
 final class CampaignSources {
+    private final Function<String, List<MatrixCell>> reader;
     private final RunConfigurer configurer;
     private final Path store;
     private final Optional<ReferenceBuild> reference;
     private final Map<String, RunSettings> byName = new LinkedHashMap<>();
-    private final Map<String, String> locations = new HashMap<>();
+    private final DistinctScenarios distinct = new DistinctScenarios();
     private final List<ScenarioException> problems = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
 
@@ -42,7 +43,13 @@ final class CampaignSources {
      *
      * @throws ScenarioException if any is missing, is invalid or has a duplicate name; the message lists all of them
      */
-    CampaignSources(List<String> sources, RunConfigurer configurer, Path store, Optional<ReferenceBuild> reference) {
+    CampaignSources(
+            List<String> sources,
+            Function<String, List<MatrixCell>> reader,
+            RunConfigurer configurer,
+            Path store,
+            Optional<ReferenceBuild> reference) {
+        this.reader = reader;
         this.reference = reference;
         this.configurer = configurer;
         this.store = store;
@@ -58,21 +65,8 @@ final class CampaignSources {
         }
     }
 
-    /** Returns every scenario with every seed, ordered by seed, so that a short budget reaches all scenarios. */
-    List<RunKey> entries(Seeds seeds) {
-        List<RunKey> entries = new ArrayList<>();
-        for (long seed : seeds.values()) {
-            names().forEach(name -> entries.add(new RunKey(name, seed)));
-        }
-        return entries;
-    }
-
-    /** Returns every scenario once, with its own seed. */
-    List<RunKey> entries() {
-        return byName.entrySet().stream()
-                .map(named ->
-                        new RunKey(named.getKey(), named.getValue().scenario().seed()))
-                .toList();
+    List<Scenario> scenarios() {
+        return byName.values().stream().map(RunSettings::scenario).toList();
     }
 
     /** Returns one line for each directory that has other files than scenarios. */
@@ -141,29 +135,24 @@ final class CampaignSources {
     private void add(String source) {
         Optional<ScenarioDirectory> directory = ScenarioDirectory.of(source);
         if (directory.isEmpty()) {
-            put(source, ScenarioLibrary.resolve(source));
+            MatrixCell.forEach(reader.apply(source), this::put);
             return;
         }
         directory.get().describeSkipped().ifPresent(skipped::add);
         for (Path file : directory.get().files()) {
-            collectProblem(() -> put(file.toString(), ScenarioFile.text(file)));
+            collectProblem(() -> MatrixCell.forEach(reader.apply(file.toString()), this::put));
         }
     }
 
-    private void put(String location, String text) {
-        RunSettings settings = configurer.settings(location, text, store);
+    private void put(MatrixCell cell) {
+        RunSettings settings = configurer.settings(cell, store);
         Validation.requireExtensions(settings.scenario());
         settings.requireKnownProperties();
         reference.ifPresent(other -> other.requireOtherThan(settings));
         if (settings.runtime().runsInWorker() || settings.scenario().instances() > 0) {
             Validation.require(settings);
         }
-        String name = settings.scenario().name();
-        String first = locations.putIfAbsent(name, location);
-        if (first != null) {
-            throw new ScenarioException(
-                    location, "a second scenario with the name '" + name + "'; the first is " + first);
-        }
-        byName.put(name, settings);
+        distinct.add(cell, settings.scenario());
+        byName.put(settings.scenario().name(), settings);
     }
 }

@@ -10,6 +10,7 @@ import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunExecutor;
+import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.decision.Result;
@@ -150,6 +151,48 @@ class CampaignTest {
         run(campaign("2", file.toString()));
 
         assertThat(executed.get(0).settings().scenario().expected()).isEqualTo(ExpectedVerdict.VALID);
+    }
+
+    private String matrix() throws IOException {
+        return Files.writeString(directory.resolve("m.yaml"), "matrix: {n: [3, 5]}\nbrokers: matrix(n)")
+                .toString();
+    }
+
+    @Test
+    void eachCellIsAScenarioThatResumesAfterAValueIsAdded() throws InterruptedException, IOException {
+        String file = matrix();
+        run(campaign("1", file));
+        Files.writeString(Path.of(file), "matrix: {n: [4, 3, 5]}\nbrokers: matrix(n)");
+
+        assertThat(run(campaign("1", file)).results()).hasSize(3);
+        assertThat(executed)
+                .map(run -> run.settings().scenario().cluster().brokers())
+                .containsExactly(3, 5, 4);
+    }
+
+    @Test
+    void repeatsOnlyWhatFailedAndCannotPassWithoutAllOfIt() throws InterruptedException, IOException {
+        String file = matrix();
+        run(campaign("1..3", file, "quickstart"));
+        executed.clear();
+        Path earlier = directory.resolve("results");
+
+        CampaignReport report = run(new Campaign(List.of(file), directory.resolve("again")).failedIn(earlier));
+
+        assertThat(executed).map(PlannedRun::key).containsExactly(new RunKey("m_3", 2), new RunKey("m_5", 2));
+        assertThat(report.shortfalls()).singleElement().asString().startsWith("quickstart seed 2 failed in");
+        assertThatThrownBy(() -> run(campaign("2", file).fresh(true).failedIn(earlier)))
+                .hasMessageContaining("is an input");
+        assertThatThrownBy(() -> run(campaign("1", file).failedIn(earlier))).hasMessageContaining("do not include");
+    }
+
+    @Test
+    void refusesToRepeatACampaignWithoutFailures() throws InterruptedException {
+        run(campaign("1", "quickstart"));
+
+        for (String earlier : List.of("results", "nowhere")) {
+            assertThrows(UsageException.class, () -> campaign("1", "quickstart").failedIn(directory.resolve(earlier)));
+        }
     }
 
     @Test

@@ -13,10 +13,13 @@ import io.sunder.harness.cli.option.OptionGroup;
 import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.scenario.MatrixCell;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.verdict.Plurals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -50,6 +54,13 @@ final class CampaignRun {
                 description = "Run every scenario with each of these seeds, such as 1..50 or 1..3,17"
                         + " (default: once, with its own seed).")
         Optional<Seeds> seeds = Optional.empty();
+
+        @Option(
+                names = "--failed-in",
+                paramLabel = "DIR",
+                description =
+                        "Repeat only the runs that did not pass in the campaign in this directory, with their seeds.")
+        Optional<Path> failedIn = Optional.empty();
 
         @Mixin
         private SharedOptions.Jobs jobs = new SharedOptions.Jobs(1);
@@ -101,8 +112,15 @@ final class CampaignRun {
     }
 
     /** Prepares the campaign without touching its directory. Throws a {@link UsageException} for invalid options. */
-    CampaignRun(CommandSpec command, List<String> sources, RunOptions options, Options own, Baseline known) {
+    CampaignRun(
+            CommandSpec command,
+            List<String> sources,
+            Function<String, List<MatrixCell>> reader,
+            RunOptions options,
+            Options own,
+            Baseline known) {
         refuseBoth(command, "--seed", "--seeds");
+        refuseBoth(command, "--seed", "--failed-in");
         refuseBoth(command, "--store", "--folder");
         this.options = options;
         this.budget = own.budget;
@@ -114,9 +132,11 @@ final class CampaignRun {
                 .baseline(known)
                 .fresh(own.fresh.enabled)
                 .keep(own.keepAll, UsageException.requireAtLeast(0, "--keep-nodes", own.runsWithNodes))
+                .readWith(reader)
                 .configure(this::settings)
                 .skipping(options::skipped);
         own.seeds.ifPresent(campaign::seeds);
+        own.failedIn.ifPresent(campaign::failedIn);
         own.reference.read().ifPresent(campaign::reference);
         own.compare.directory.ifPresent(campaign::compareWith);
     }
@@ -153,14 +173,20 @@ final class CampaignRun {
         }
     }
 
-    private RunSettings settings(String source, String text, Path store) {
-        Scenario scenario = options.parse(source, text);
+    /** Returns a text such as {@code 18 runs of 6 scenarios}. */
+    String describeRuns(List<Scenario> scenarios) {
+        return Plurals.counted(campaign.countRuns(scenarios), "run") + " of "
+                + Plurals.counted(scenarios.size(), "scenario");
+    }
+
+    private RunSettings settings(MatrixCell cell, Path store) {
+        Scenario scenario = options.parse(cell);
         try {
             RunSettings settings = options.runtime.settings(scenario, store);
             settings.cluster();
             return settings;
         } catch (IllegalArgumentException e) {
-            throw new UsageException(source + ": " + e.getMessage());
+            throw new ScenarioException(cell.source(), String.valueOf(e.getMessage()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.campaign.DistinctScenarios;
 import io.sunder.harness.campaign.ScenarioDirectory;
 import io.sunder.harness.cli.option.DebugOptions;
 import io.sunder.harness.cli.option.ExitCode;
@@ -13,12 +14,13 @@ import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.plan.RequestComparison;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.scenario.MatrixCell;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.verdict.Printable;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
 
 /**
  * {@code sunder run --dry-run}: validates scenarios, with the options applied. An invalid one does not stop the
@@ -27,10 +29,13 @@ import java.util.Map;
 final class DryRun {
     private final RunOptions options;
     private final DebugOptions debug;
-    private final Map<String, String> sourceByName = new HashMap<>();
+    private final Function<String, List<MatrixCell>> reader;
+    private final DistinctScenarios distinct = new DistinctScenarios();
+    private final List<Scenario> valid = new ArrayList<>();
     private int exitCode = ExitCode.VALID;
 
-    DryRun(RunOptions options, DebugOptions debug) {
+    DryRun(Function<String, List<MatrixCell>> reader, RunOptions options, DebugOptions debug) {
+        this.reader = reader;
         this.options = options;
         this.debug = debug;
         options.trust.onlyInspect();
@@ -45,6 +50,14 @@ final class DryRun {
         return exitCode;
     }
 
+    /** Like {@link #check(List)}, and then counts the runs of a campaign whose scenarios are all valid. */
+    int check(List<String> sources, CampaignRun campaign) {
+        if (check(sources) != ExitCode.USAGE) {
+            System.out.println(campaign.describeRuns(valid));
+        }
+        return exitCode;
+    }
+
     private void checkAll(ScenarioDirectory directory) {
         directory.describeSkipped().map(Printable::line).ifPresent(System.out::println);
         for (Path file : directory.files()) {
@@ -53,18 +66,17 @@ final class DryRun {
     }
 
     private void checkOne(String source) {
-        String text = ScenarioLibrary.resolve(source);
-        RunSettings settings = debug.applyTo(options.settings(options.parse(source, text)));
-        boolean inEffect = validate(source, settings);
-        String name = settings.scenario().name();
-        String first = sourceByName.putIfAbsent(name, source);
-        if (first != null) {
-            throw new ScenarioException(
-                    source, "a second scenario with the name '" + name + "'; the first is " + first);
-        }
+        MatrixCell.forEach(reader.apply(source), this::checkCell);
+    }
+
+    private void checkCell(MatrixCell cell) {
+        RunSettings settings = debug.applyTo(options.settings(options.parse(cell)));
+        boolean inEffect = validate(cell, settings);
+        distinct.add(cell, settings.scenario());
+        valid.add(settings.scenario());
         List<Privilege> privileges = Privileges.of(settings.scenario());
         String uses = privileges.isEmpty() ? "" : "; with your rights, it uses:\n" + Privilege.describe(privileges);
-        System.out.println(Printable.lines(source + (inEffect ? ": ok" : ": cannot pass") + uses, false));
+        System.out.println(Printable.lines(cell.describe() + (inEffect ? ": ok" : ": cannot pass") + uses, false));
         if (!inEffect && exitCode == ExitCode.VALID) {
             exitCode = ExitCode.UNKNOWN;
         }
@@ -86,16 +98,16 @@ final class DryRun {
      * @return false if there is such a setting, so that the verdict would be unknown at best
      * @throws ScenarioException if the scenario cannot run with these settings
      */
-    static boolean validate(String source, RunSettings settings) {
+    static boolean validate(MatrixCell cell, RunSettings settings) {
         try {
             ClusterSpec cluster = settings.cluster();
             cluster.target().requireControllers(cluster.controllers());
         } catch (IllegalArgumentException | ClusterException e) {
-            throw new ScenarioException(source, String.valueOf(e.getMessage()));
+            throw new ScenarioException(cell.source(), String.valueOf(e.getMessage()));
         }
         Validation.require(settings);
         List<String> ignored = RequestComparison.beforeStart(settings);
-        ignored.forEach(problem -> System.err.println(Printable.line("sunder: " + source + ": " + problem)));
+        ignored.forEach(problem -> System.err.println(Printable.line("sunder: " + cell.describe() + ": " + problem)));
         return ignored.isEmpty();
     }
 }

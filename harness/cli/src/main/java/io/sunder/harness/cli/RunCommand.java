@@ -6,8 +6,14 @@ import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.scenario.Matrix;
+import io.sunder.harness.scenario.MatrixAxis;
+import io.sunder.harness.scenario.MatrixCell;
+import io.sunder.harness.scenario.ScenarioLibrary;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -23,7 +29,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs scenarios on a cluster and checks their histories.",
             "Starts the cluster, injects faults while clients write and read, and prints the verdict.",
-            "Several scenarios, a directory or --seeds make a campaign, which shrinks new findings and ends with a summary.",
+            "Several scenarios, a directory, a matrix or --seeds make a campaign, which shrinks new findings and ends with a table.",
             ""
         },
         footer = {
@@ -36,6 +42,7 @@ import picocli.CommandLine.Spec;
             "  sunder run my.yaml --property replica.lag.time.max.ms=5000",
             "  sunder run my.yaml --runtime simulation --watch",
             "  sunder run defect-kip-101 --defect KIP-101",
+            "  sunder run my.yaml --vary target=kafka:3.9.1,kafka:4.4.0 --vary workload.producer.acks=1,all",
             "  sunder run scenarios/ --dry-run",
             "  sunder run scenarios/ --seeds 1..50 --budget 2h --folder tonight",
             "",
@@ -62,6 +69,14 @@ final class RunCommand implements Callable<Integer> {
     private RunOptions options = new RunOptions();
 
     @Option(
+            names = MatrixAxis.OPTION,
+            paramLabel = "KEY=A,B",
+            description =
+                    "Run the scenario with each of these values of a key, such as workload.rate, or of a name in its"
+                            + " matrix; may be repeated.")
+    private List<String> varied = new ArrayList<>();
+
+    @Option(
             names = "--dry-run",
             description = "Run nothing. Report the errors and warnings of each scenario, and list the commands,"
                     + " programs, images and servers that it uses. Exit code: 0 if all are valid, otherwise 254.")
@@ -79,6 +94,9 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private CampaignRun.Options campaign = new CampaignRun.Options();
 
+    /** The cells of each source that has been read. A pipe can be read only once. */
+    private final Map<String, List<MatrixCell>> cellsBySource = new HashMap<>();
+
     @Override
     public Integer call() throws InterruptedException {
         if (Stream.of(dryRun, single.print, single.watch).filter(given -> given).count() > 1) {
@@ -94,26 +112,50 @@ final class RunCommand implements Callable<Integer> {
 
     private boolean isCampaign() {
         return campaign.seeds.isPresent()
+                || campaign.failedIn.isPresent()
                 || sources.size() > 1
                 || sources.stream()
-                        .anyMatch(source -> ScenarioDirectory.of(source).isPresent());
+                        .anyMatch(source -> ScenarioDirectory.of(source).isPresent())
+                || (!single.print && !single.watch && cells(firstSource()).size() > 1);
+    }
+
+    private String firstSource() {
+        return sources.isEmpty() ? DEFAULT_SCENARIO : sources.getFirst();
+    }
+
+    private List<MatrixCell> cells(String source) {
+        return cellsBySource.computeIfAbsent(source, this::read);
+    }
+
+    private List<MatrixCell> read(String source) {
+        List<MatrixAxis> axes = varied.stream().map(MatrixAxis::parse).toList();
+        return Matrix.cells(source, ScenarioLibrary.resolve(source), axes);
     }
 
     private int runOnce(Baseline known) throws InterruptedException {
         campaign.refuseIn(command, "give several scenarios, a directory, or --seeds");
-        String scenario = sources.isEmpty() ? DEFAULT_SCENARIO : sources.get(0);
+
         return dryRun
-                ? new DryRun(options, single.debug).check(List.of(scenario))
-                : new SingleRun(command, scenario, options, single, verbosity).run(known);
+                ? new DryRun(this::cells, options, single.debug).check(List.of(firstSource()))
+                : new SingleRun(
+                                command,
+                                firstSource(),
+                                single.watch ? this::read : this::cells,
+                                options,
+                                single,
+                                verbosity)
+                        .run(known);
     }
 
     private int runCampaign(Baseline known) throws InterruptedException {
-        single.refuseIn(command, "give one scenario, without --seeds");
+        single.refuseIn(command, "give one scenario, without --seeds or a matrix");
         // A script whose list of scenarios is empty must not pass by testing the default one.
         if (sources.isEmpty()) {
-            throw new UsageException("--seeds needs a scenario, as in 'sunder run quickstart --seeds 1..3'");
+            String option =
+                    campaign.seeds.isPresent() ? "--seeds" : varied.isEmpty() ? "--failed-in" : MatrixAxis.OPTION;
+            throw new UsageException(option + " needs a scenario, as in 'sunder run quickstart --seeds 1..3'");
         }
-        CampaignRun run = new CampaignRun(command, sources, options, campaign, known);
-        return dryRun ? new DryRun(options, single.debug).check(sources) : run.run(verbosity);
+        CampaignRun run = new CampaignRun(command, sources, this::cells, options, campaign, known);
+        return dryRun ? new DryRun(this::cells, options, single.debug).check(sources, run) : run.run(verbosity);
     }
 }

@@ -25,9 +25,10 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.runner.ScenarioRunner;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.scenario.MatrixAxis;
+import io.sunder.harness.scenario.MatrixCell;
 import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.history.SunderException;
@@ -36,6 +37,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -44,6 +47,7 @@ import picocli.CommandLine.Option;
 final class SingleRun {
     private final CommandSpec command;
     private final String scenario;
+    private final Function<String, List<MatrixCell>> reader;
     private final RunOptions options;
     private final Options own;
     private final VerbosityOptions verbosity;
@@ -76,9 +80,17 @@ final class SingleRun {
         }
     }
 
-    SingleRun(CommandSpec command, String scenario, RunOptions options, Options own, VerbosityOptions verbosity) {
+    /** Creates a run of a file or of a name in the library. The reader gives its current cells. */
+    SingleRun(
+            CommandSpec command,
+            String scenario,
+            Function<String, List<MatrixCell>> reader,
+            RunOptions options,
+            Options own,
+            VerbosityOptions verbosity) {
         this.command = command;
         this.scenario = scenario;
+        this.reader = reader;
         this.options = options;
         this.own = own;
         this.verbosity = verbosity;
@@ -89,9 +101,10 @@ final class SingleRun {
         if (own.watch) {
             return watch(known);
         }
-        RunSettings settings = resolve(ScenarioLibrary.resolve(scenario));
+        MatrixCell cell = onlyCell();
+        RunSettings settings = resolve(cell);
         if (own.print) {
-            DryRun.validate(scenario, settings);
+            DryRun.validate(cell, settings);
             System.out.print(printed(settings.scenario()));
             return ExitCode.VALID;
         }
@@ -103,8 +116,20 @@ final class SingleRun {
         }
     }
 
-    private RunSettings resolve(String text) {
-        Scenario parsed = options.parse(scenario, text);
+    private MatrixCell onlyCell() {
+        List<MatrixCell> cells = reader.apply(scenario);
+        if (cells.size() > 1) {
+            String choice = cells.getFirst().coordinates().values().keySet().stream()
+                    .map(key -> " " + MatrixAxis.OPTION + " " + key + "=VALUE")
+                    .collect(Collectors.joining());
+            throw new UsageException((own.print ? "--print" : "--watch") + " needs one scenario, but " + scenario
+                    + " has " + cells.size() + " cells; choose one with" + choice);
+        }
+        return cells.getFirst();
+    }
+
+    private RunSettings resolve(MatrixCell cell) {
+        Scenario parsed = options.parse(cell);
         return own.debug.applyTo(options.settings(own.print ? parsed : asRun(parsed)));
     }
 
@@ -126,7 +151,7 @@ final class SingleRun {
                 shutdown.exitWith(ExitCode.UNKNOWN);
                 Runtimes.all().forEach(ClusterRuntime::forgetLocalBuilds);
                 try {
-                    execute(resolve(ScenarioFile.text(file)), known, console, stop, shutdown);
+                    execute(resolve(onlyCell()), known, console, stop, shutdown);
                 } catch (SunderException e) {
                     console.endPhase();
                     System.err.println("sunder: " + e.getMessage());

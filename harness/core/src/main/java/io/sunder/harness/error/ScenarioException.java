@@ -53,6 +53,20 @@ public final class ScenarioException extends SunderException {
         this.parts = all.toArray(ScenarioException[]::new);
     }
 
+    private ScenarioException(ScenarioException error, String suffix) {
+        super(error.getMessage() + suffix);
+        this.source = error.source;
+        this.line = error.line;
+        this.column = error.column;
+        this.path = error.path;
+        this.parts = new ScenarioException[0];
+    }
+
+    /** Returns a single error with a longer message. */
+    public ScenarioException followedBy(String suffix) {
+        return new ScenarioException(this, suffix);
+    }
+
     /** Returns the file, scenario or option that a single error names. */
     public String source() {
         return source;

@@ -110,6 +110,7 @@ public final class Overrides {
      * @throws ScenarioException with all errors; it also names each origin that makes a value of the file invalid
      */
     public Scenario compile(ScenarioDocument written) {
+        ScenarioSyntax.requireNoMatrix(written.root());
         try {
             return applyTo(written, _ -> true).compile();
         } catch (ScenarioException e) {
@@ -144,8 +145,12 @@ public final class Overrides {
         return edited.editedBy(written.root().source());
     }
 
+    Overrides andThen(Overrides later) {
+        return new Overrides(
+                Stream.concat(changes.stream(), later.changes.stream()).toList());
+    }
+
     private Overrides and(String origin, UnaryOperator<ScenarioDocument> edit) {
-        return new Overrides(Stream.concat(changes.stream(), Stream.of(new Change(origin, edit)))
-                .toList());
+        return andThen(new Overrides(List.of(new Change(origin, edit))));
     }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -152,6 +153,11 @@ public final class ScenarioDocument {
     /** Removes a value with its comments, if it is written. Also removes a mapping or list that would be left empty. */
     public ScenarioDocument without(String path) {
         return edited(root.without(keys(path)));
+    }
+
+    /** See {@link YamlValue#replacingScalars}. */
+    ScenarioDocument replacingScalars(UnaryOperator<YamlValue> replacement) {
+        return edited(root.replacingScalars(replacement));
     }
 
     /** Returns a copy whose later edits name an origin such as {@code --brokers} in their errors. */

@@ -104,6 +104,7 @@ public final class ScenarioFile {
      * @param document that of the root, unless it is a recorded schedule
      */
     static Scenario scenario(YamlValue root, boolean asPlanned, Optional<ScenarioDocument> document) {
+        ScenarioSyntax.requireNoMatrix(root);
         ParseErrors errors = new ParseErrors();
         Entries written = ScenarioSyntax.FILE.entries(root);
         Entries file = asPlanned ? withPlannedSteps(written) : withBoundNodes(written);
@@ -217,7 +218,7 @@ public final class ScenarioFile {
     }
 
     /** Returns the name of a file without its extension, with a hyphen for each character that a name cannot have. */
-    private static String defaultName(String source) {
+    static String defaultName(String source) {
         Matcher file = FILE_NAME.matcher(source);
         String name = file.find() ? file.group(1).replaceAll("[^\\w.-]", "-") : "";
         return isValidName(name) ? name : "unnamed";

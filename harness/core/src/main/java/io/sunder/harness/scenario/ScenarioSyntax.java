@@ -21,6 +21,7 @@ import io.sunder.harness.io.yaml.Syntax;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.histories.history.FollowerLimit;
 import io.sunder.histories.history.Percentile;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The keys of a scenario file. {@link ScenarioFile} reads them, and editors get them as a JSON Schema. */
@@ -79,12 +80,19 @@ public final class ScenarioSyntax {
                     "The latency that " + percentile.percent() + " % of the sends must meet."))
             .toList());
 
+    static final KeySyntax MATRIX = key(
+                    "matrix",
+                    DictionarySyntax.of(new ListSyntax(Syntax.ANY, 1)),
+                    "Values by name, as in {latency: [5ms, 40ms]}. Each combination is a scenario, in which matrix(NAME) stands for a value.")
+            .withSynonyms("vary", "parameters");
+
     static final MappingSyntax FILE = MappingSyntax.of(
             key(
                     "name",
                     NAME,
                     "The scenario's name, and that of the directory that holds its runs. By default, the file's name."),
             key("about", ScalarSyntax.TEXT, "A description.").withSynonyms("description"),
+            MATRIX,
             key("target", TARGET, "The system under test: kafka:VERSION, kafka-home:DIR, a target file, and others.")
                     .orElse("kafka")
                     .withSynonyms("version", "kafka", "kafka-version"),
@@ -208,6 +216,15 @@ public final class ScenarioSyntax {
     /** Returns the text of the JSON Schema of scenario files. */
     public static String jsonSchema() {
         return JsonSchemaWriter.text("Sunder scenario", FILE);
+    }
+
+    /** Refuses a document with a matrix, where one scenario is needed. */
+    static void requireNoMatrix(YamlValue root) {
+        if (root.at(List.of(MATRIX.name())).isPresent()) {
+            throw root.key(MATRIX.name())
+                    .error("makes several scenarios, but one is needed here. To save a cell, give each name one value:"
+                            + " sunder run " + root.source() + " --vary NAME=VALUE --print > cell.yaml");
+        }
     }
 
     /** Returns a key that is always an error, because the setting of this name is an option of the command line. */

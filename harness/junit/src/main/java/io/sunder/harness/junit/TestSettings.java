@@ -105,7 +105,9 @@ final class TestSettings {
      */
     private static void requireConsent(SunderTest annotation, String test, String text, Scenario read) {
         String source = annotation.scenario();
-        List<Privilege> privileges = source.isEmpty() ? ForeignChanges.of(read) : Privileges.ofFile(source, text, read);
+        List<Privilege> privileges = source.isEmpty()
+                ? ForeignChanges.of(read)
+                : Privileges.ofFile(ScenarioDocument.parse(source, text), read);
         if (!source.isEmpty() && !Files.isRegularFile(Path.of(source))) {
             TrustPolicy.strict().require(source, text, privileges);
         } else if (!annotation.trust() && TrustPolicy.strict().needsConsent(source, text, privileges)) {

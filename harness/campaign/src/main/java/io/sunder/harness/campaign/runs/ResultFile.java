@@ -32,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * or if a complete line is not a result.
  */
 public final class ResultFile {
+    public static final String NAME = "results.jsonl";
     private static final JsonMapper JSON = new JsonMapper();
     private static final StoredFormat FORMAT = new StoredFormat("sunder-result", 1, Migrations::result);
 
@@ -49,7 +50,7 @@ public final class ResultFile {
 
     /** Creates an accessor for the result file in a directory. Neither has to exist. */
     public ResultFile(Path directory) {
-        this.file = directory.resolve("results.jsonl");
+        this.file = directory.resolve(NAME);
     }
 
     /** Returns whether the file exists, with or without results. */

@@ -12,6 +12,7 @@ import io.sunder.harness.run.Adaptation;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.VacuousParts;
+import io.sunder.harness.scenario.MatrixCell;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Requirements;
@@ -40,7 +41,7 @@ public final class RunOptions {
                     "Adapt the scenario to the target's capabilities, and print the changes: use fewer brokers, move faults from broker links to client links, omit unsupported faults. A run cannot pass without a required fault; to accept the changes, save them with --print.")
     private boolean adapt;
 
-    /** For each scenario that was parsed, by its source, the required faults that {@code --adapt} has omitted. */
+    /** For each scenario that was parsed, by its cell, the required faults that {@code --adapt} has omitted. */
     private final Map<String, List<String>> omitted = new LinkedHashMap<>();
 
     private boolean ownClients;
@@ -135,7 +136,12 @@ public final class RunOptions {
      * @throws ScenarioException if it is invalid, or lacks the user's consent
      */
     public Scenario parse(String source, String text) {
-        Scenario scenario = trust.parse(source, text, overrides());
+        return parse(MatrixCell.of(source, text));
+    }
+
+    /** Like {@link #parse(String, String)}, for one cell of a matrix. */
+    public Scenario parse(MatrixCell cell) {
+        Scenario scenario = trust.parse(cell, overrides());
         review(scenario, ownClients);
         if (!adapt) {
             return scenario;
@@ -144,7 +150,7 @@ public final class RunOptions {
                 () -> Adaptation.of(scenario, change -> System.err.println("adapted   " + change)));
         Set<String> kept = adapted.faults().stream().map(FaultSpec::id).collect(Collectors.toSet());
         omitted.put(
-                source,
+                cell.describe(),
                 scenario.faults().stream()
                         .filter(fault -> !fault.optional() && !kept.contains(fault.id()))
                         .map(fault -> "--adapt omitted the fault " + fault.id() + " of " + scenario.name())

@@ -5,9 +5,9 @@ import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.run.trust.TrustPolicy;
+import io.sunder.harness.scenario.MatrixCell;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -36,14 +36,13 @@ public final class TrustOption {
     /**
      * Parses a scenario with overrides. Consent is needed for the privileges of its file, and not for the user's own.
      *
-     * @param source the scenario's file, or its name
      * @throws ScenarioException if it is invalid, or lacks the user's consent
      */
-    public Scenario parse(String source, String text, Overrides overrides) {
-        Scenario scenario = ScenarioFile.parse(source, text, overrides);
-        List<Privilege> privileges = Privileges.ofFile(source, text, scenario);
+    public Scenario parse(MatrixCell cell, Overrides overrides) {
+        Scenario scenario = cell.compile(overrides);
+        List<Privilege> privileges = Privileges.ofFile(cell.document(), scenario);
         if (trusted || !onlyInspects || TrustPolicy.hasChanges(privileges)) {
-            policy().require(source, text, privileges);
+            policy().require(cell.source(), cell.text(), privileges);
         }
         return scenario;
     }

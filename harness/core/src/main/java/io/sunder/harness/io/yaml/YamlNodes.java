@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
@@ -46,17 +47,48 @@ final class YamlNodes {
         return new MappingNode(Tag.MAP, true, entries, FlowStyle.AUTO, mark, mark);
     }
 
+    /** Replaces each plain value and key, given its path. Returns the same node if nothing inside it changes. */
+    static Node replacingScalars(Node node, String path, BiFunction<String, Node, Node> replacement) {
+        Optional<Mark> mark = node.getStartMark();
+        if (node instanceof SequenceNode list) {
+            List<Node> items = new ArrayList<>();
+            list.getValue()
+                    .forEach(item -> items.add(replacingScalars(item, path + "[" + items.size() + "]", replacement)));
+            return items.equals(list.getValue())
+                    ? node
+                    : new SequenceNode(Tag.SEQ, true, items, FlowStyle.AUTO, mark, mark);
+        } else if (node instanceof MappingNode mapping) {
+            List<NodeTuple> entries = new ArrayList<>();
+            for (NodeTuple entry : mapping.getValue()) {
+                Node key = replacingScalars(entry.getKeyNode(), path, replacement);
+                String inner = key instanceof ScalarNode name ? path + "." + name.getValue() : path;
+                Node value = replacingScalars(entry.getValueNode(), inner, replacement);
+                boolean same = key.equals(entry.getKeyNode()) && value.equals(entry.getValueNode());
+                entries.add(same ? entry : new NodeTuple(key, value));
+            }
+            return entries.equals(mapping.getValue())
+                    ? node
+                    : new MappingNode(Tag.MAP, true, entries, FlowStyle.AUTO, mark, mark);
+        }
+        return replacement.apply(path, node);
+    }
+
     /** Converts a value whose errors name an origin in place of a position. */
     static Node of(Object value, String origin) {
         Optional<Mark> mark = Optional.of(new Mark(origin, 0, -1, -1, new int[0], 0));
-        if (value instanceof Map<?, ?> map) {
-            List<NodeTuple> entries = new ArrayList<>();
-            map.forEach((key, inner) -> entries.add(new NodeTuple(of(key, origin), of(inner, origin))));
-            return new MappingNode(Tag.MAP, true, entries, FlowStyle.AUTO, mark, mark);
-        } else if (value instanceof Collection<?> list) {
-            List<Node> items = list.stream().map(item -> of(item, origin)).toList();
-            return new SequenceNode(Tag.SEQ, true, items, FlowStyle.AUTO, mark, mark);
-        }
-        return new ScalarNode(Tag.STR, true, YamlMapping.plain(value).toString(), ScalarStyle.PLAIN, mark, mark);
+        return switch (value) {
+            case YamlValue yaml -> of(yaml.isMap() ? yaml.map() : yaml.isList() ? yaml.list() : yaml.text(), origin);
+            case Map<?, ?> map -> {
+                List<NodeTuple> entries = new ArrayList<>();
+                map.forEach((key, inner) -> entries.add(new NodeTuple(of(key, origin), of(inner, origin))));
+                yield new MappingNode(Tag.MAP, true, entries, FlowStyle.AUTO, mark, mark);
+            }
+            case Collection<?> list -> {
+                List<Node> items = list.stream().map(item -> of(item, origin)).toList();
+                yield new SequenceNode(Tag.SEQ, true, items, FlowStyle.AUTO, mark, mark);
+            }
+            default ->
+                new ScalarNode(Tag.STR, true, YamlMapping.plain(value).toString(), ScalarStyle.PLAIN, mark, mark);
+        };
     }
 }

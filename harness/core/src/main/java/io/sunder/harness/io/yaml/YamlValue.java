@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -218,6 +219,21 @@ public final class YamlValue {
                 .filter(inner -> !inner.children().isEmpty())
                 .map(YamlValue::node);
         return withNode(YamlNodes.with(node, keys.getFirst(), remaining, source));
+    }
+
+    /** Returns a copy in which each plain value and key is replaced. A replacement keeps its own position. */
+    public YamlValue replacingScalars(UnaryOperator<YamlValue> replacement) {
+        Node changed = YamlNodes.replacingScalars(
+                node, path, (inner, scalar) -> replacement.apply(new YamlValue(source, inner, scalar)).node);
+        return changed.equals(node) ? this : withNode(changed);
+    }
+
+    /** Returns a plain value with this one's position. */
+    public YamlValue withText(String text) {
+        return is(text)
+                ? this
+                : withNode(
+                        new ScalarNode(Tag.STR, true, text, ScalarStyle.PLAIN, node.getStartMark(), node.getEndMark()));
     }
 
     private YamlValue withNode(Node other) {
@@ -439,7 +455,6 @@ public final class YamlValue {
 
     /** Returns a default value of one of this mapping's keys. Its errors are reported at the mapping. */
     private YamlValue implicit(String key, String text) {
-        Node scalar = new ScalarNode(Tag.STR, true, text, ScalarStyle.PLAIN, node.getStartMark(), node.getEndMark());
-        return new YamlValue(source, path + "." + key, scalar);
+        return new YamlValue(source, path + "." + key, node).withText(text);
     }
 }

@@ -8,7 +8,7 @@ import io.sunder.harness.fault.Privilege.Kind;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.WorkloadProvider;
 import io.sunder.workloads.workload.Workload;
 import java.util.LinkedHashSet;
@@ -39,14 +39,14 @@ public final class Privileges {
     }
 
     /**
-     * Returns the privileges of a scenario's text, without those that the user's overrides add. If the text is valid
+     * Returns the privileges of a scenario's file, without those that the user's overrides add. If the file is valid
      * only with the overrides, such as more brokers, returns all privileges of the overridden scenario. Its
      * {@link ForeignChanges} always count, because {@code --target} does not say what may be changed.
      */
-    public static List<Privilege> ofFile(String source, String text, Scenario overridden) {
+    public static List<Privilege> ofFile(ScenarioDocument written, Scenario overridden) {
         try {
             return Stream.concat(
-                            of(ScenarioFile.parse(source, text)).stream().filter(one -> one.kind() != Kind.CHANGE),
+                            of(written.compile()).stream().filter(one -> one.kind() != Kind.CHANGE),
                             ForeignChanges.of(overridden).stream())
                     .toList();
         } catch (ScenarioException e) {

@@ -19,6 +19,7 @@ import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.scenario.MatrixCell;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -172,7 +173,8 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
         if (scenario.isEmpty()) {
             return ScenarioFile.parse(Hunt.NAME, HuntSettings.BLANK_SCENARIO, target.overrides());
         }
-        Scenario read = trust.parse(scenario.get(), ScenarioLibrary.resolve(scenario.get()), target.overrides());
+        Scenario read =
+                trust.parse(MatrixCell.of(scenario.get(), ScenarioLibrary.resolve(scenario.get())), target.overrides());
         RunOptions.review(read, false);
         return read;
     }

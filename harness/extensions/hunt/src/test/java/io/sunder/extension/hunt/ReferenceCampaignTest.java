@@ -41,7 +41,6 @@ import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Provenance.Software;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -141,8 +140,8 @@ class ReferenceCampaignTest {
                 .seeds(Seeds.parse(seeds))
                 .shard(shard)
                 .budget(budget);
-        runtime.ifPresent(chosen -> campaign.configure((source, text, store) -> new RunSettings(
-                ScenarioFile.parse(source, text),
+        runtime.ifPresent(chosen -> campaign.configure((cell, store) -> new RunSettings(
+                cell.document().compile(),
                 store,
                 new LinkEngine.Auto(),
                 RunSettings.DEFAULT_READY_TIMEOUT,

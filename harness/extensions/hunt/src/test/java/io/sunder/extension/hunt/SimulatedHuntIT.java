@@ -108,8 +108,8 @@ class SimulatedHuntIT {
         };
 
         CampaignReport report = new Campaign(List.of(file.toString()), folder.resolve("campaign"))
-                .configure((source, text, store) -> ScheduleFile.replaySettings(
-                        Map.of("runtime", "simulation"), ScenarioFile.parse(source, text), store))
+                .configure((cell, store) -> ScheduleFile.replaySettings(
+                        Map.of("runtime", "simulation"), cell.document().compile(), store))
                 // The clock stands still, so that a slow machine has time to shrink.
                 .run(new ParallelRunner(runs, RunExecutor.freshClusters(runs), () -> 0), stopBeforeRealNodes);
 
