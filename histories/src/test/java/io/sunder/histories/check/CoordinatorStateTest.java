@@ -129,6 +129,13 @@ class CoordinatorStateTest extends HistoryCases {
                         ALLOWED_LOSS,
                         start + CLIENTS_CUT.formatted(acknowledged) + unchanged + again),
                 historyCase(
+                        "the fault was on the links of another client group",
+                        LOST,
+                        start
+                                + CLIENTS_CUT.replace("client>", "client-east>").formatted(acknowledged)
+                                + unchanged
+                                + again),
+                historyCase(
                         "the fault ended before the fetch",
                         LOST,
                         start + CLIENTS_CUT.formatted("") + unchanged + "3: read a 1=11\n" + acknowledged + again),

@@ -11,6 +11,7 @@ import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Rules on the deliveries of a share group (KIP-932). An acknowledgement is replicated before the broker responds. The
@@ -33,9 +34,13 @@ public final class ShareDeliveries {
     public Ruling redelivery(RedeliveryAfterAck record) {
         long acknowledged = record.acknowledged();
         long fetchedAfter = record.fetchedAfter();
+        String member = partition.history().clients().endOf(record.process());
         return RequestedDeletions.ofGroupState(partition, acknowledged, record.event())
                 .or(() -> InternalTopic.shareGroupState(partition).loss(acknowledged, acknowledged, record.event()))
-                .or(() -> disturbance(Math.min(fetchedAfter, acknowledged), Math.max(fetchedAfter, acknowledged))
+                .or(() -> disturbance(
+                                member::equals,
+                                Math.min(fetchedAfter, acknowledged),
+                                Math.max(fetchedAfter, acknowledged))
                         .map(fault -> Ruling.permitted(new InjectedFault(
                                 fault, "the fault may have delayed the fetch response until its lock had ended")))
                         .orElse(Ruling.FORBIDDEN))
@@ -78,7 +83,7 @@ public final class ShareDeliveries {
                     + limit + ": it may have been acquired up to " + maxAttempts + " times");
         }
         return !fetches.isCompleteUntil(detectedEvent)
-                        && disturbance(sentEvent, detectedEvent).isPresent()
+                        && disturbance(any -> true, sentEvent, detectedEvent).isPresent()
                 ? Ruling.undecided("fetch responses may have been lost until the record reached the delivery count"
                         + " limit, and there is no complete trace of them")
                 : Ruling.FORBIDDEN;
@@ -90,12 +95,13 @@ public final class ShareDeliveries {
         return deadEvent < request.eventsBefore() || deadEvent >= event;
     }
 
-    /** Returns a fault that may have delayed or dropped fetch responses between two events. */
-    private Optional<RecordedFault> disturbance(long fromEvent, long toEvent) {
+    /** Returns a fault that may have delayed or dropped fetch responses to some clients between two events. */
+    private Optional<RecordedFault> disturbance(Predicate<String> clientEnd, long fromEvent, long toEvent) {
         return partition.nodes().faults().stream()
                 .filter(fault -> fault.overlaps(fromEvent, toEvent))
                 .filter(fault ->
-                        fault.effects().partitionsClients() || fault.effects().any(Effect.PAUSE, Effect.SLOWDOWN))
+                        fault.effects().clientEnds(Effect.PARTITION).stream().anyMatch(clientEnd)
+                                || fault.effects().any(Effect.PAUSE, Effect.SLOWDOWN))
                 .findFirst();
     }
 }
