@@ -13,9 +13,9 @@ import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
 
 /** Reads and checks the {@code client-groups} of a workload. */
@@ -56,7 +56,7 @@ final class ClientGroupsSyntax {
         return new ClientGroups(sizes);
     }
 
-    /** Refuses groups for which the workload has too few clients, or whose clients could not be told apart. */
+    /** Refuses groups for which the workload has too few clients, or whose clients would not use their links. */
     static void requireClients(WorkloadSettings settings, YamlValue at) {
         ClientGroups groups = settings.get(Workload.CLIENT_GROUPS);
         for (Setting<Integer> kind : WorkloadSettings.clientKinds()) {
@@ -66,10 +66,14 @@ final class ClientGroupsSyntax {
                         + ", but the workload has " + existing);
             }
         }
-        boolean sharesId = Stream.of(Workload.PRODUCER, Workload.CONSUMER)
-                .anyMatch(role -> settings.get(role).containsKey(CommonClientConfigs.CLIENT_ID_CONFIG));
-        if (sharesId && !groups.names().isEmpty()) {
-            throw at.error("conflicts with 'client.id', because the id of a client names its group");
+        for (Setting<Map<String, String>> role : List.of(Workload.PRODUCER, Workload.CONSUMER)) {
+            Set<String> set =
+                    groups.names().isEmpty() ? Set.of() : settings.get(role).keySet();
+            if (set.contains(CommonClientConfigs.CLIENT_ID_CONFIG)) {
+                throw at.error("conflicts with 'client.id', because the id of a client names its group");
+            } else if (set.contains(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG)) {
+                throw at.error("conflicts with 'bootstrap.servers', because clients would bypass their links");
+            }
         }
     }
 }

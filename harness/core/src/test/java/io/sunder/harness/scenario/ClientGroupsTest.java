@@ -53,6 +53,7 @@ class ClientGroupsTest {
             client-groups: {a: {transactors: 1}}                         | have 1 transactors, but the workload has 0
             client-groups: {East: {producers: 1}}                        | is not a valid name
             client-groups: {a: {producers: 1}}, producer: {client.id: x} | conflicts with 'client.id'
+            client-groups: {a: {consumers: 1}}, consumer: {bootstrap.servers: b} | would bypass
             """)
     void aGroupNeedsItsClients(String workload, String message) {
         assertThatThrownBy(() -> scenario(workload, "kill: 1"))
