@@ -140,7 +140,7 @@ public final class TestBed implements AutoCloseable {
         run.console().progress("starting the cluster");
         mesh.add(cluster.links());
         instanceLinks.add(run.scenario().instances());
-        registerSocketBuffers(Map.of());
+        registerSocketBuffers(run, Map.of());
         instanceLinks.addClientGroups(run.scenario().clientGroups());
         if (run.scenario().limits().traceMb() > 0) {
             trace.start(
@@ -169,13 +169,13 @@ public final class TestBed implements AutoCloseable {
         run.console().detail("cluster   " + nodes + ", " + state + "; " + links + " links, " + coverage);
     }
 
-    /** Tells the links their socket buffers. {@code reported} is the configuration of an existing cluster's broker. */
-    void registerSocketBuffers(Map<String, String> reported) {
+    /** Tells the links their buffers in a run. {@code reported} has the settings of an existing cluster's broker. */
+    void registerSocketBuffers(RunContext current, Map<String, String> reported) {
         BufferSettings settings = new BufferSettings(
                 run.settings().cluster(),
                 reported,
-                run.scenario().workload(),
-                run.externalClients().isPresent());
+                current.scenario().workload(),
+                current.externalClients().isPresent());
         mesh.registerSocketBuffers(settings::of);
     }
 

@@ -98,9 +98,8 @@ public final class WorkloadPhase {
                 .withVoterChanges(new QuorumAdmin(bed.cluster(), controllers))
                 .withInstances(bed::instances)
                 .withTopics(topics);
-        if (bed.cluster().target().existingCluster().isPresent()) {
-            bed.registerSocketBuffers(created.brokerConfiguration());
-        }
+        boolean existing = bed.cluster().target().existingCluster().isPresent();
+        bed.registerSocketBuffers(run, existing ? created.brokerConfiguration() : Map.of());
         this.firstOffsets = TopicSetup.firstOffsets(scenario, observer::servedEndOffset);
     }
 

@@ -10,6 +10,7 @@ import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the socket buffers of each link in Kafka's settings. A link has connections of several kinds. Those that carry
@@ -44,12 +45,12 @@ public record BufferSettings(
             return End.tuned("the nodes");
         }
         Map<String, String> set = existing ? reported : cluster.propertiesOf(processOf(id));
+        boolean known = Stream.concat(send.stream(), Stream.of(receive))
+                .allMatch(name -> set.containsKey(name) ? number(set.get(name)).isPresent() : !existing);
         return new End(
                 send.map(name -> bytes(name, set, KafkaDefinitions.BROKER)).orElse(SocketBuffers.TUNED),
                 bytes(receive, set, KafkaDefinitions.BROKER),
-                existing && !set.containsKey(receive)
-                        ? Optional.of("Kafka's default socket buffers on the brokers")
-                        : Optional.empty());
+                known ? Optional.empty() : Optional.of("Kafka's default socket buffers on the brokers"));
     }
 
     /** Returns the node whose properties apply: on a combined node, the broker. */
@@ -72,7 +73,12 @@ public record BufferSettings(
     }
 
     private static long bytes(String name, Map<String, String> set, KafkaDefinitions definitions) {
-        return Long.parseLong(set.getOrDefault(name, definitions.defaultOf(name).orElseThrow())
-                .strip());
+        return number(set.getOrDefault(name, ""))
+                .orElseGet(() -> Long.parseLong(definitions.defaultOf(name).orElseThrow()));
+    }
+
+    /** A node's value can be other text, which it resolves through a configuration provider, or refuses. */
+    private static Optional<Long> number(String value) {
+        return value.strip().matches("[+-]?\\d{1,18}") ? Optional.of(Long.valueOf(value.strip())) : Optional.empty();
     }
 }

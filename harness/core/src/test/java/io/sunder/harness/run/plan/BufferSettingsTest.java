@@ -51,6 +51,14 @@ class BufferSettingsTest {
     }
 
     @Test
+    void aBufferThatIsNotANumberIsAssumed() {
+        SocketBuffers unknown = buffers(FETCH, Map.of("socket.send.buffer.bytes", "${env:BUFFER}"));
+
+        assertThat(window(unknown)).isEqualTo(window(buffers(FETCH, Map.of())));
+        assertThat(unknown.assumptions()).hasSize(1);
+    }
+
+    @Test
     void theProducersBoundRequestsAndTheConsumersResponses() {
         WorkloadSettings small = LOG.with(Workload.PRODUCER, Map.of("send.buffer.bytes", "40000"))
                 .with(Workload.CONSUMER, Map.of("receive.buffer.bytes", "10000"));
