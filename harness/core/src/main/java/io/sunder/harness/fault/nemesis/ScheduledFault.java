@@ -66,6 +66,9 @@ final class ScheduledFault {
     /** The number of heal requests before the last failed attempt, or -1 if none has failed. */
     private volatile int failedHealRequests = -1;
 
+    /** When a heal was first requested. A slow poll of the witness can keep the fault's thread from noticing it. */
+    private volatile Duration healRequested = NemesisClock.NO_DEADLINE;
+
     private volatile State state = State.WAITING;
     private volatile boolean stopped;
     private volatile boolean abandoned;
@@ -221,7 +224,8 @@ final class ScheduledFault {
             clock.awaitUninterruptibly(() -> healRequests.get() > 0, nextPoll.compareTo(end) < 0 ? nextPoll : end);
             pollWitness(injection);
         }
-        asked = Optional.of(ObjectUtils.min(end, clock.now()).minus(active));
+        asked = Optional.of(ObjectUtils.max(active, ObjectUtils.min(end, healRequested, clock.now()))
+                .minus(active));
     }
 
     /** Warns if injecting and healing have prolonged the fault. The checker decides whether the run can pass. */
@@ -345,6 +349,7 @@ final class ScheduledFault {
     /** Heals the fault now, and waits for the attempt. Does nothing if the injection has not started. */
     void heal() {
         if (state != State.WAITING) {
+            healRequested = ObjectUtils.min(healRequested, clock.now());
             int request = healRequests.incrementAndGet();
             signalAndAwait(() -> state == State.ENDED || failedHealRequests >= request);
         }

@@ -147,6 +147,18 @@ class FaultSchedulerTest {
     }
 
     @Test
+    void aSlowWitnessDoesNotCountAsTimeThatWasAskedFor() {
+        healsAtOnce = true;
+        hooks.put("witness", () -> clock.sleep(Duration.ofSeconds(20)));
+        start(at("f1", 0, FOREVER));
+        clock.runUntilMs(1000);
+        nemesis.healAll();
+
+        assertEquals(
+                Map.of("asked-ms", 1000L, "lasted-ms", 20_000L), value("f1 end").get("overrun"));
+    }
+
+    @Test
     void aFaultWithoutEffectHasNoWitness() {
         start(at("f1", 0, 250));
         clock.runUntilMs(5000);
