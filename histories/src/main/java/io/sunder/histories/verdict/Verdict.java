@@ -1,8 +1,10 @@
 package io.sunder.histories.verdict;
 
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.LinkNames;
+import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
@@ -218,6 +220,18 @@ public record Verdict(
     /** Returns the guarantees of the effective configuration for a partition, such as {@code orders-0}. */
     public Contract contract(String partition) {
         return topicContracts.getOrDefault(HeaderTopic.nameOf(partition), contract);
+    }
+
+    /** Returns whether a guarantee concerns this run. Atomicity needs transactions, and processing needs commits. */
+    public boolean applies(Guarantee guarantee) {
+        if (application.isPresent() || requirements.has(guarantee)) {
+            return true;
+        }
+        return switch (guarantee) {
+            case ATOMICITY -> operations.containsKey(OperationKind.TXN.json());
+            case PROCESSING -> operations.containsKey(OperationKind.COMMIT.json());
+            default -> true;
+        };
     }
 
     /** Returns whether the run was a simulation, whose latencies omit CPU and disk time. */

@@ -204,7 +204,7 @@ public final class Campaign {
         String seedText = seeds.map(Seeds::text).orElseGet(() -> listSeeds(entries));
         List<String> untested = new ArrayList<>(skipped.get());
         failed.ifPresent(earlier -> untested.addAll(earlier.leftOut(entries)));
-        CampaignPlan all = new CampaignPlan(entries, seedText, scenarios.identities(), untested);
+        CampaignPlan all = new CampaignPlan(entries, seedText, scenarios.identities(), untested, scenarios.cells());
         CampaignPlan plan = all.withEntries(shard.of(all.entries()));
         if (plan.entries().isEmpty()) {
             throw new UsageException("shard " + shard + " has no runs; use fewer shards or more seeds");

@@ -9,6 +9,7 @@ import io.sunder.harness.campaign.summary.CampaignHtml;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.CampaignTrend;
 import io.sunder.harness.campaign.summary.JUnitXml;
+import io.sunder.harness.campaign.summary.ResultTable;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.files.FolderKind;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -70,7 +71,7 @@ public final class CampaignDirectory implements AutoCloseable {
         work.write(path);
     }
 
-    /** Writes {@code outcome.txt}, {@code junit.xml}, {@code summary.html} and the trend. Returns the report. */
+    /** Writes {@code outcome.txt}, {@code junit.xml}, {@code summary.html}, the table and the trend. */
     public CampaignReport summarize(CampaignReport report) {
         CampaignTrend trend =
                 CampaignTrend.read(path).with(report.episodes() ? report.counted() : results.latest(), report.at());
@@ -78,6 +79,7 @@ public final class CampaignDirectory implements AutoCloseable {
                 path.resolve("outcome.txt"), report.decision().result().json() + "\n");
         RunDirectory.write(path.resolve("junit.xml"), JUnitXml.of(report));
         RunDirectory.write(path.resolve(CampaignHtml.FILE), CampaignHtml.of(report, trend));
+        RunDirectory.write(path.resolve(ResultTable.FILE), report.table().csv());
         trend.write(path);
         return report;
     }

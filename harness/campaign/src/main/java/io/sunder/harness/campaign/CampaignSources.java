@@ -7,12 +7,14 @@ import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.TestedBuild;
+import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.triage.ReferenceBuild;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.MatrixCell;
+import io.sunder.harness.scenario.MatrixCell.Coordinates;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioDocument;
 import java.nio.file.Path;
@@ -34,6 +36,7 @@ final class CampaignSources {
     private final Path store;
     private final Optional<ReferenceBuild> reference;
     private final Map<String, RunSettings> byName = new LinkedHashMap<>();
+    private final Map<String, Coordinates> cells = new LinkedHashMap<>();
     private final DistinctScenarios distinct = new DistinctScenarios();
     private final List<ScenarioException> problems = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
@@ -67,6 +70,11 @@ final class CampaignSources {
 
     List<Scenario> scenarios() {
         return byName.values().stream().map(RunSettings::scenario).toList();
+    }
+
+    /** See {@link CampaignPlan#cells}. */
+    Map<String, Coordinates> cells() {
+        return cells;
     }
 
     /** Returns one line for each directory that has other files than scenarios. */
@@ -154,5 +162,8 @@ final class CampaignSources {
         }
         distinct.add(cell, settings.scenario());
         byName.put(settings.scenario().name(), settings);
+        if (cell.isVaried()) {
+            cells.put(settings.scenario().name(), cell.coordinates());
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.campaign.Merge;
-import io.sunder.harness.campaign.runs.FindingAttribution;
 import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultListener;
@@ -16,8 +15,8 @@ import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.harness.decision.Result;
+import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.Console.ScreenLine;
@@ -146,10 +145,14 @@ public final class CampaignOutput implements ResultListener {
     public static void print(Path directory, CampaignReport report, Console console) {
         console.endPhase();
         console.print("");
-        console.print(report.table());
         report.tested().forEach(line -> console.print("tested     " + line));
-        report.findings().lines().forEach(console::print);
-        report.notes().forEach(console::print);
+        report.remarks().forEach(console::print);
+        console.print("\n" + report.table().text());
+        FindingSummary findings = report.findings();
+        List<String> lines = console.isVerbose() ? findings.lines() : findings.briefLines();
+        if (!lines.isEmpty()) {
+            console.print("\n" + String.join("\n", lines));
+        }
         report.comparison().ifPresent(comparison -> console.print(comparison.text()));
         for (RunSummary result : report.unexpected()) {
             console.detail(result.key() + ": " + result.reason());
@@ -164,13 +167,7 @@ public final class CampaignOutput implements ResultListener {
         TerminalSummary summary = report.decision().summary();
         report.damage().ifPresent(damage -> summary.add(Rank.ESSENTIAL, "damage", damage));
         List<RunSummary> unexpected = report.unexpected();
-        Set<List<FindingCause>> listed = new HashSet<>();
-        List<String> reasons = unexpected.stream()
-                .filter(result -> !report.episodes() || listed.add(FindingCause.allOf(result)))
-                .map(result -> result.key() + ": "
-                        + result.reason().lines().findFirst().orElse(""))
-                .toList();
-        summary.addAll(Rank.ESSENTIAL, "because", reasons, MAX_LISTED_RUNS);
+        summary.addAll(Rank.ESSENTIAL, "because", reasons(unexpected), MAX_LISTED_RUNS);
         summary.addAll(Rank.ESSENTIAL, "warning", report.warnings(), MAX_LISTED_RUNS);
         // An unfinished shard of a hunt counts as a missing run, even if its first episode has a result.
         int notRun = Math.max(
@@ -185,24 +182,10 @@ public final class CampaignOutput implements ResultListener {
                                     ? ""
                                     : "; to resume, repeat the command with --folder " + NextCommands.word(directory)));
         }
-        summary.addAll(Rank.ESSENTIAL, "missing", report.shortfalls(), 2);
-        String tickets = report.results().stream()
-                .flatMap(result -> result.tickets().stream())
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(", "));
-        if (!tickets.isEmpty()) {
-            summary.add(Rank.IMPORTANT, "baseline", "matches " + tickets);
-        }
-        List<String> inherited = report.results().stream()
-                .flatMap(result -> result.findings().attributions().stream())
-                .filter(found -> found.kind() == ReferenceAnswer.PRE_EXISTING)
-                .map(FindingAttribution::cause)
-                .distinct()
-                .toList();
-        if (!inherited.isEmpty()) {
-            summary.add(Rank.IMPORTANT, "reference", "also has " + String.join("; ", inherited));
-        }
+        String firstLine = report.decision().sentence();
+        report.shortfalls().stream()
+                .filter(reason -> !firstLine.contains(reason))
+                .forEach(reason -> summary.addInFull("missing", reason));
         summary.addPath("report", NextCommands.relative(directory.resolve(CampaignHtml.FILE)));
         FindingSummary.unacceptedBugs(unexpected).entrySet().stream()
                 .limit(MAX_LISTED_RUNS)
@@ -224,6 +207,23 @@ public final class CampaignOutput implements ResultListener {
                 .findFirst()
                 .ifPresent(file -> summary.addPath("shrunk", NextCommands.relative(file)));
         return summary;
+    }
+
+    /**
+     * Explains the worst result, and each different one that has no line among the findings, such as a harness error.
+     */
+    private static List<String> reasons(List<RunSummary> unexpected) {
+        Set<String> listed = new HashSet<>();
+        List<String> reasons = new ArrayList<>();
+        for (RunSummary result : unexpected) {
+            String reason = result.reason().lines().findFirst().orElse("");
+            boolean hasCause = !result.newFindings().isEmpty()
+                    || FindingCause.ofCluster(result).isPresent();
+            if ((reasons.isEmpty() || !hasCause) && listed.add(Signature.withoutNumbers(reason))) {
+                reasons.add(result.key() + ": " + reason);
+            }
+        }
+        return reasons;
     }
 
     /** Returns the exit code of a job that ends with these results, before its summary. */

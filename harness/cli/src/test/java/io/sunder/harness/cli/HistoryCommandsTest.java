@@ -298,6 +298,9 @@ class HistoryCommandsTest {
         String out = sunder("check", valid, valid, file("a", INVALID), file("b", ""), file("c", "{\n")).out;
 
         assertTrue(out.endsWith("Total: 5 histories, 2 valid, 1 invalid, 1 unknown, 1 could not be checked\n"), out);
+        for (String row : List.of("valid.jsonl +VALID ", "/a +INVALID ", "/b +UNKNOWN +\\? ", "/c +ERROR +\\? ")) {
+            assertTrue(out.matches("(?s).*\nhistory +result +lost .*" + row + ".*"), out);
+        }
         assertFalse(sunder("check", valid).out.contains("Total:"));
     }
 

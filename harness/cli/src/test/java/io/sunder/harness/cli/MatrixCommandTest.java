@@ -47,7 +47,9 @@ class MatrixCommandTest {
 
     @Test
     void cellsThatDidNotRunDoNotPass() {
-        sunder("run ~m.yaml --budget 0s --folder ~out").expect(ExitCode.UNKNOWN, "2 of 2 runs");
+        sunder("run ~m.yaml --budget 0s --folder ~out").expect(ExitCode.UNKNOWN, "2 of 2 runs", "80    NOT RUN");
+        sunder("merge ~out --folder ~all").expect(ExitCode.UNKNOWN, "80    NOT RUN");
+        assertThat(directory.resolve("all/summary-table.csv")).content().contains("m_80,80,NOT RUN,,,,,,");
     }
 
     @Test

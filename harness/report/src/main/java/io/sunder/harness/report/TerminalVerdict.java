@@ -7,7 +7,6 @@ import io.sunder.harness.decision.Decision;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.histories.history.Guarantee;
-import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.TargetText;
 import io.sunder.histories.verdict.CleanupText;
@@ -126,19 +125,7 @@ public final class TerminalVerdict {
         return switch (result.status()) {
             case VIOLATED, UNDECIDED, ALLOWED -> true;
             case HELD -> !result.gaps().isEmpty();
-            case NOT_CHECKED -> applies(result.guarantee());
-        };
-    }
-
-    /** Returns whether a guarantee concerns this run. Atomicity needs transactions, and processing needs commits. */
-    private boolean applies(Guarantee guarantee) {
-        if (verdict.application().isPresent() || verdict.requirements().has(guarantee)) {
-            return true;
-        }
-        return switch (guarantee) {
-            case ATOMICITY -> verdict.operations().containsKey(OperationKind.TXN.json());
-            case PROCESSING -> verdict.operations().containsKey(OperationKind.COMMIT.json());
-            default -> true;
+            case NOT_CHECKED -> verdict.applies(result.guarantee());
         };
     }
 

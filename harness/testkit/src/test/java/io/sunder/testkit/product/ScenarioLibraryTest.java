@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.extension.kafka.admin.CleanFault;
+import io.sunder.harness.scenario.Matrix;
+import io.sunder.harness.scenario.MatrixCell;
 import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioDocument;
@@ -88,9 +90,13 @@ class ScenarioLibraryTest {
 
         assertTrue(examples.size() > 5);
         for (String text : examples) {
-            Scenario example = ScenarioFile.parse("example", text.startsWith("name:") ? text : "name: part\n" + text);
-            // "sunder crash-points" adds the faults of an application.
-            assertTrue(!example.faults().isEmpty() || example.nemesis().isPresent() || example.instances() > 0, text);
+            for (MatrixCell cell :
+                    Matrix.cells("example", text.startsWith("name:") ? text : "name: part\n" + text, List.of())) {
+                Scenario example = cell.document().compile();
+                // "sunder crash-points" adds the faults of an application.
+                assertTrue(
+                        !example.faults().isEmpty() || example.nemesis().isPresent() || example.instances() > 0, text);
+            }
         }
     }
 

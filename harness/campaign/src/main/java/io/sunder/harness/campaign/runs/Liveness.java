@@ -2,10 +2,11 @@ package io.sunder.harness.campaign.runs;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.sunder.harness.decision.EvidenceGaps;
-import io.sunder.harness.runner.RunResult;
+import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,8 +30,7 @@ public record Liveness(
     public static final Liveness OK = new Liveness(0, true, true, true, Optional.empty());
 
     /** Returns the findings of a run. A failed read that one of its violations explains is not a further one. */
-    static Liveness of(RunResult run) {
-        Verdict verdict = run.verdict();
+    static Liveness of(Verdict verdict, List<ViolationGroup> violations, Optional<String> stallError) {
         long unavailableMs = verdict.impacts().stream()
                 .flatMap(impact -> impact.longestOutage().stream())
                 .mapToLong(FaultImpact.Downtime::ms)
@@ -38,7 +38,7 @@ public record Liveness(
                 .max()
                 .orElse(0);
         // A harness failure, such as a fault that was not healed, can keep a correct cluster from recovering.
-        boolean clusterFailed = EvidenceGaps.unexplained(verdict.unknown(), run.violations()).stream()
+        boolean clusterFailed = EvidenceGaps.unexplained(verdict.unknown(), violations).stream()
                         .anyMatch(reason -> reason.category() == UnknownReason.Category.CLUSTER)
                 && !verdict.hasUnknown(UnknownReason.Category.MACHINE)
                 && !verdict.hasUnknown(UnknownReason.Category.HARNESS);
@@ -46,6 +46,6 @@ public record Liveness(
                 .noneMatch(reason -> reason.kind() == UnknownReason.Kind.NOTHING_ACKNOWLEDGED_BEFORE_HEAL);
         boolean started =
                 verdict.unknown().stream().noneMatch(reason -> reason.kind() == UnknownReason.Kind.CLUSTER_NOT_READY);
-        return new Liveness(unavailableMs, !clusterFailed, exercised, started, run.stallError());
+        return new Liveness(unavailableMs, !clusterFailed, exercised, started, stallError);
     }
 }

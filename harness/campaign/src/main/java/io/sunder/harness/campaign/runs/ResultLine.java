@@ -7,6 +7,7 @@ import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.ProvenanceJson;
 import io.sunder.histories.history.StrictJson;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -49,6 +51,9 @@ public record ResultLine(
         @JsonProperty(defaultValue = "0") Number seconds,
         @JsonProperty(defaultValue = "\"\"") String folder,
         Optional<Origin> origin,
+        @OmittedIfEmpty List<Guarantee> inapplicable,
+        OptionalLong outageMs,
+        OptionalLong p99Ms,
         @OmittedIfEmpty List<FollowerResult> followers) {
 
     /** The name of a line in error messages. */
@@ -96,6 +101,7 @@ public record ResultLine(
     /** Returns the line of a result. */
     public static ObjectNode toJson(RunSummary result) {
         RunFindings found = result.findings();
+        RunFigures figures = result.outcome().checked().figures();
         ObjectNode line = StrictJson.MAPPER.valueToTree(new ResultLine(
                 result.key().scenario(),
                 result.key().seed(),
@@ -116,7 +122,10 @@ public record ResultLine(
                 rounded(result.seconds()),
                 result.runPath(),
                 found.origin(),
-                result.outcome().checked().followers()));
+                List.copyOf(result.outcome().checked().inapplicable()),
+                figures.outageMs(),
+                figures.p99Ms(),
+                figures.followers()));
         if (!result.liveness().equals(Liveness.OK)) {
             line.setAll(StrictJson.MAPPER.<ObjectNode>valueToTree(result.liveness()));
         }
@@ -169,7 +178,8 @@ public record ResultLine(
                 details.stream().skip(remarks).toList(),
                 GuaranteesJson.read(json),
                 ProvenanceJson.read(json),
-                followers);
+                Set.copyOf(inapplicable),
+                new RunFigures(outageMs, p99Ms, followers));
         return failed ? new RunOutcome.HarnessError(checked) : checked;
     }
 

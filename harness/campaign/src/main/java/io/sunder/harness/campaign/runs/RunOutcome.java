@@ -2,10 +2,10 @@ package io.sunder.harness.campaign.runs;
 
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.runner.RunResult;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Findings;
-import io.sunder.histories.verdict.FollowerResult;
 import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -15,6 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** How a run has ended. It never changes: what is learned about the run later is a {@link TriageRecord}. */
 public sealed interface RunOutcome {
@@ -33,7 +37,7 @@ public sealed interface RunOutcome {
      * @param gaps the reasons for an unknown verdict that keep the run from passing
      * @param details sentences about the first violation: its truncations and elections, then the faults around it
      * @param provenance what was tested
-     * @param followers how each broker fared as a follower
+     * @param inapplicable the guarantees that do not {@linkplain Verdict#applies apply} to the run
      */
     record Checked(
             Outcome verdict,
@@ -45,7 +49,8 @@ public sealed interface RunOutcome {
             List<String> details,
             Guarantees guarantees,
             Optional<Provenance> provenance,
-            List<FollowerResult> followers)
+            Set<Guarantee> inapplicable,
+            RunFigures figures)
             implements RunOutcome {
 
         public Checked {
@@ -53,7 +58,7 @@ public sealed interface RunOutcome {
             groups = List.copyOf(groups);
             gaps = List.copyOf(gaps);
             details = List.copyOf(details);
-            followers = List.copyOf(followers);
+            inapplicable = Collections.unmodifiableSet(new TreeSet<>(inapplicable));
         }
 
         /** Returns an outcome that has only a verdict, and the numbers of violations. */
@@ -68,7 +73,8 @@ public sealed interface RunOutcome {
                     List.of(),
                     Guarantees.NONE,
                     Optional.empty(),
-                    List.of());
+                    Set.of(),
+                    RunFigures.NONE);
         }
 
         /** Returns the outcome of a run that has shown nothing. */
@@ -78,20 +84,35 @@ public sealed interface RunOutcome {
 
         /** Returns the outcome of a run, with those of its gaps that count. */
         public static Checked of(RunResult run, List<String> gaps) {
-            Verdict verdict = run.verdict();
+            return of(
+                    run.verdict(),
+                    run.violations(),
+                    gaps,
+                    Liveness.of(run.verdict(), run.violations(), run.stallError()));
+        }
+
+        /** Returns the outcome of a history that was only checked, and not diagnosed. */
+        public static Checked of(Verdict verdict) {
+            return of(verdict, List.of(), verdict.unknownMessages(), Liveness.of(verdict, List.of(), Optional.empty()));
+        }
+
+        private static Checked of(Verdict verdict, List<ViolationGroup> groups, List<String> gaps, Liveness liveness) {
             Map<String, Long> violations = new LinkedHashMap<>();
             verdict.violations().forEach(found -> violations.merge(found.kind().json(), found.count(), Long::sum));
             return new Checked(
                     verdict.outcome(),
                     messageOf(verdict),
                     violations,
-                    run.violations(),
+                    groups,
                     gaps,
-                    Liveness.of(run),
+                    liveness,
                     violations.isEmpty() ? List.of() : detailsOf(verdict),
                     verdict.guarantees(),
                     verdict.provenance(),
-                    verdict.followers().brokers());
+                    Stream.of(Guarantee.values())
+                            .filter(guarantee -> !verdict.applies(guarantee))
+                            .collect(Collectors.toSet()),
+                    RunFigures.of(verdict));
         }
 
         private static String messageOf(Verdict verdict) {

@@ -35,7 +35,9 @@ public final class CampaignHtml {
         Map<String, Object> model = new HashMap<>();
         List<RunSummary> unexpected = report.unexpected();
         Decision decision = report.decision();
-        model.putAll(badge(decision));
+        model.put("outcome", decision.label());
+        model.put("tone", HtmlTemplates.tone(decision.result(), decision.damaged()));
+        model.put("damage", report.damage().orElse(""));
         model.put("description", decision.sentence());
         model.put(
                 "facts",
@@ -47,11 +49,9 @@ public final class CampaignHtml {
         model.put(
                 "moreReasons", unexpected.size() > MAX_REASONS ? List.of(unexpected.size() - MAX_REASONS) : List.of());
         model.put("remarks", report.notes());
-        model.put(
-                "rows",
-                ScenarioResults.of(report.results()).stream()
-                        .map(results -> row(results, report))
-                        .toList());
+        ResultTable table = report.table();
+        model.put("table", table.html());
+        model.put("matrices", MatrixCharts.of(table));
         model.put("findings", findings(report));
         model.put("grid", CampaignTrend.grid(trend.all()));
         model.put("unexpected", runModels(report, unexpected.stream()));
@@ -69,22 +69,6 @@ public final class CampaignHtml {
         model.put("settings", settings);
         model.put("tested", TestedSummary.of(report.results()));
         return HtmlTemplates.render("campaign", decision.label() + ": " + decision.sentence(), model);
-    }
-
-    /** Returns the text and the colour of a decision. */
-    private static Map<String, Object> badge(Decision decision) {
-        String tone = HtmlTemplates.tone(decision.result(), decision.damaged());
-        return new HashMap<>(Map.of("outcome", decision.label(), "tone", tone));
-    }
-
-    private static Map<String, Object> row(ScenarioResults results, CampaignReport report) {
-        Map<String, Object> row =
-                badge(Decision.of(ScenarioResults.of(results.scenario(), report.counted()).results().stream()
-                        .map(RunSummary::criterion)
-                        .toList()));
-        row.put("damage", new GuaranteeSummary(results.results()).damage().orElse(""));
-        row.put("results", results);
-        return row;
     }
 
     private static List<Map<String, Object>> findings(CampaignReport report) {

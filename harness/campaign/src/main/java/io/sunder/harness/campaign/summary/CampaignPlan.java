@@ -1,9 +1,14 @@
 package io.sunder.harness.campaign.summary;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.report.HtmlTemplates;
+import io.sunder.harness.scenario.MatrixCell.Coordinates;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,21 +22,27 @@ import java.util.stream.Collectors;
  * @param seeds their seeds in the user's notation, such as {@code 1..50}
  * @param identities by the name of the scenario
  * @param skipped one sentence for each thing that was asked for and that no run will test
+ * @param cells the values of the scenarios that are cells of a matrix, by their names
  */
 public record CampaignPlan(
-        List<RunKey> entries, String seeds, Map<String, JobIdentity> identities, List<String> skipped) {
+        List<RunKey> entries,
+        String seeds,
+        Map<String, JobIdentity> identities,
+        List<String> skipped,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Coordinates> cells) {
     public CampaignPlan {
         entries = List.copyOf(entries);
         skipped = List.copyOf(skipped);
+        cells = Collections.unmodifiableMap(new LinkedHashMap<>(cells));
     }
 
-    /** Creates a plan that skips nothing. */
+    /** Creates a plan that skips nothing, and varies nothing. */
     public CampaignPlan(List<RunKey> entries, String seeds, Map<String, JobIdentity> identities) {
-        this(entries, seeds, identities, List.of());
+        this(entries, seeds, identities, List.of(), Map.of());
     }
 
     public CampaignPlan withEntries(List<RunKey> entries) {
-        return new CampaignPlan(entries, seeds, identities, skipped);
+        return new CampaignPlan(entries, seeds, identities, skipped, cells);
     }
 
     /** Returns the entries that have no result in the list. */

@@ -8,20 +8,19 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Result;
+import io.sunder.harness.scenario.MatrixCell.Coordinates;
 import io.sunder.histories.verdict.Plurals;
 import io.sunder.histories.verdict.Printable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.lang3.StringUtils;
 
 /**
  * The content of all summaries of a campaign or hunt.
@@ -45,7 +44,7 @@ public record CampaignReport(
         Optional<Comparison> comparison,
         Baseline baseline,
         boolean episodes) {
-    private static final int MAX_ANOMALY_CHARS = 60;
+
     private static final int MAX_NAMED_RUNS = 10;
 
     public CampaignReport {
@@ -209,36 +208,18 @@ public record CampaignReport(
         return TestedSummary.of(results).warnings();
     }
 
-    /** Returns a table for the terminal, with a heading and one row per scenario. */
-    public String table() {
-        List<ScenarioResults> rows = ScenarioResults.of(results);
-        int width = rows.stream().mapToInt(row -> row.scenario().length()).reduce(8, Math::max);
-        return table("%-" + width + "s  %4s %6s %7s %7s  %-40s %s", List.of(), UnaryOperator.identity());
-    }
-
-    String markdownTable() {
-        return table(
-                "| %s | %s | %s | %s | %s | %s | %s |",
-                List.of("|---|---|---|---|---|---|---|"), name -> name.replace("|", "\\|"));
-    }
-
-    private String table(String format, List<String> rule, UnaryOperator<String> escape) {
-        List<String> lines = new ArrayList<>();
-        lines.add(String.format(
-                Locale.ROOT, format, "scenario", "ok", "failed", "unknown", "harness", "failure rate", "anomalies"));
-        lines.addAll(rule);
-        for (ScenarioResults row : ScenarioResults.of(results)) {
-            lines.add(String.format(
-                    Locale.ROOT,
-                    format,
-                    escape.apply(row.scenario()),
-                    row.count(Result.PASSED),
-                    row.count(Result.FAILED),
-                    row.unknown(),
-                    row.count(Result.ERROR),
-                    row.failures(),
-                    StringUtils.abbreviate(row.anomalies(), MAX_ANOMALY_CHARS)));
-        }
-        return lines.stream().map(String::stripTrailing).collect(Collectors.joining("\n"));
+    /** Returns the table, with a row for each planned scenario, even if it has not run. */
+    public ResultTable table() {
+        Map<String, Integer> planned = new LinkedHashMap<>();
+        plan.entries().forEach(key -> planned.merge(key.scenario(), 1, Integer::sum));
+        results.forEach(result -> planned.putIfAbsent(result.key().scenario(), 0));
+        List<RunSummary> counted = counted();
+        List<ResultRow> rows = new ArrayList<>();
+        planned.forEach((name, runs) -> rows.add(ResultRow.of(
+                ScenarioResults.of(name, results),
+                plan.cells().getOrDefault(name, new Coordinates(name, Map.of())),
+                ScenarioResults.of(name, counted).results(),
+                runs)));
+        return new ResultTable("scenario", rows);
     }
 }

@@ -6,7 +6,6 @@ import io.sunder.harness.campaign.summary.CauseSummary.Group;
 import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.histories.verdict.Printable;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -29,8 +29,21 @@ public record FindingSummary(List<FindingSection> sections) {
      *
      * @param label its name on the terminal
      * @param title its heading in a document
+     * @param maxBriefLines how many of its lines the last screen of a job has
      */
-    public record FindingSection(String label, String title, List<String> lines) {}
+    public record FindingSection(String label, String title, List<String> lines, int maxBriefLines) {
+        private FindingSection briefly(int maximum) {
+            return new FindingSection(label, title, lines, maximum);
+        }
+
+        private Stream<String> labelled(int maximum) {
+            int shown = Math.min(maximum, lines.size());
+            String more = shown < lines.size() ? " (and " + (lines.size() - shown) + " more)" : "";
+            return IntStream.range(0, shown)
+                    .mapToObj(i ->
+                            String.format(Locale.ROOT, "%-9s  %s%s", label, lines.get(i), i == shown - 1 ? more : ""));
+        }
+    }
 
     /** Groups results to which the baseline has been applied: new findings by cause, and known ones by ticket. */
     public static FindingSummary of(List<RunSummary> results, Baseline baseline) {
@@ -46,6 +59,8 @@ public record FindingSummary(List<FindingSection> sections) {
                 .filter(ticket -> !known.contains(ticket))
                 .sorted()
                 .toList();
+        List<CauseSummary> fresh =
+                causes.stream().filter(cause -> cause.group() == Group.NEW).toList();
         GuaranteeSummary guarantees = new GuaranteeSummary(results);
         Function<Group, Stream<String>> lines =
                 group -> causes.stream().filter(cause -> cause.group() == group).map(CauseSummary::line);
@@ -54,7 +69,8 @@ public record FindingSummary(List<FindingSection> sections) {
                         section("new", "New findings", lines.apply(Group.NEW)),
                         section("pending", "Findings that may be regressions", lines.apply(Group.PENDING)),
                         section("stalled", "Clusters that did not start or recover", lines.apply(Group.STALLED)),
-                        section("allowed", "Allowed losses and duplicates", guarantees.allowed()),
+                        section("allowed", "Allowed losses and duplicates", guarantees.allowed())
+                                .briefly(3),
                         section("presumed", "Findings that are presumed to be old", lines.apply(Group.PRESUMED)),
                         section("pre-existing", "Pre-existing findings", lines.apply(Group.PRE_EXISTING)),
                         section("known", "Known findings", lines.apply(Group.KNOWN)),
@@ -62,34 +78,39 @@ public record FindingSummary(List<FindingSection> sections) {
                                 "no longer seen",
                                 "No longer seen",
                                 Stream.of(String.join(", ", absent)).filter(line -> !line.isEmpty())),
-                        section("baseline", "Accepting a finding", advice(causes, baseline)),
-                        section("triage", "Triage", triageCost(results)),
+                        section("baseline", "Similar known bugs", resemblances(fresh, baseline))
+                                .briefly(2),
+                        section("baseline", "Accepting a known bug", acceptances(fresh, true))
+                                .briefly(0),
+                        section(
+                                "baseline",
+                                "Accepting a finding",
+                                acceptances(fresh, false).limit(1)),
+                        section("triage", "Triage", triageCost(results)).briefly(0),
                         section("unchecked", "Not checked", guarantees.unchecked()))
                 .filter(section -> !section.lines.isEmpty())
                 .toList());
     }
 
-    /**
-     * Names the known bugs that new findings resemble. Gives the command that accepts each recognized bug, and the
-     * worst of the other findings.
-     */
-    private static Stream<String> advice(List<CauseSummary> causes, Baseline baseline) {
-        List<String> lines = new ArrayList<>();
-        List<String> others = new ArrayList<>();
-        for (CauseSummary cause : causes) {
-            if (cause.group() == Group.NEW) {
-                RunSummary run = cause.example();
-                baseline.resemblance(cause.signature().orElseThrow(), run.key().testedScenario(), run.provenance())
-                        .ifPresent(text -> lines.add(cause.name() + " " + text));
-                run.directory()
-                        .ifPresent(directory -> (cause.bug().isPresent() ? lines : others)
-                                .add("to accept "
-                                        + cause.bug().map("only "::concat).orElse("a finding")
-                                        + ": sunder baseline add " + HtmlTemplates.shellWord(directory.path())
+    private static Stream<String> resemblances(List<CauseSummary> fresh, Baseline baseline) {
+        return fresh.stream().flatMap(cause -> {
+            RunSummary run = cause.example();
+            return baseline
+                    .resemblance(cause.signature().orElseThrow(), run.key().testedScenario(), run.provenance())
+                    .map(text -> cause.name() + " " + text)
+                    .stream();
+        });
+    }
+
+    /** Gives the command that accepts each cause that is, or is not, a recognized bug. */
+    private static Stream<String> acceptances(List<CauseSummary> fresh, boolean recognized) {
+        return fresh.stream()
+                .filter(cause -> cause.bug().isPresent() == recognized)
+                .flatMap(cause -> cause.example().directory().stream()
+                        .map(run ->
+                                "to accept " + cause.bug().map("only "::concat).orElse("a finding")
+                                        + ": sunder baseline add " + HtmlTemplates.shellWord(run.path())
                                         + " --ticket " + cause.bug().orElse("ID")));
-            }
-        }
-        return Stream.concat(lines.stream(), others.stream().limit(1));
     }
 
     /** Returns a saved run for each recognized bug that nothing has accepted, by its ticket and the worst first. */
@@ -117,14 +138,20 @@ public record FindingSummary(List<FindingSection> sections) {
     }
 
     private static FindingSection section(String label, String title, Stream<String> lines) {
-        return new FindingSection(label, title, lines.map(Printable::line).toList());
+        return new FindingSection(label, title, lines.map(Printable::line).toList(), Integer.MAX_VALUE);
     }
 
     /** Returns the lines for the terminal, each with the label of its section. */
     public List<String> lines() {
         return sections.stream()
-                .flatMap(section ->
-                        section.lines.stream().map(line -> String.format(Locale.ROOT, "%-9s  %s", section.label, line)))
+                .flatMap(section -> section.labelled(Integer.MAX_VALUE))
+                .toList();
+    }
+
+    /** Like {@link #lines}, with every cause, but without most of what only adds to one. */
+    public List<String> briefLines() {
+        return sections.stream()
+                .flatMap(section -> section.labelled(section.maxBriefLines))
                 .toList();
     }
 

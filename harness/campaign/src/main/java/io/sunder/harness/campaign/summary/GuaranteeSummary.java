@@ -100,17 +100,20 @@ record GuaranteeSummary(List<RunSummary> results) {
         });
     }
 
-    /** Returns a line for each guarantee that some runs have not checked completely, with the first reason. */
+    /** Returns a line for each guarantee that some runs to which it applies have not checked, with the first reason. */
     Stream<String> unchecked() {
         return Arrays.stream(Guarantee.values()).flatMap(guarantee -> {
-            List<Gap> gaps = results.stream()
+            List<RunSummary> concerned = results.stream()
+                    .filter(result -> !result.outcome().checked().inapplicable().contains(guarantee))
+                    .toList();
+            List<Gap> gaps = concerned.stream()
                     .flatMap(result ->
                             result.guarantees().of(guarantee).gaps().stream().limit(1))
                     .toList();
             return gaps.stream()
                     .limit(1)
-                    .map(first -> guarantee.json() + " checked in " + (results.size() - gaps.size()) + " of "
-                            + counted(results.size(), "run") + "; " + first.describe());
+                    .map(first -> guarantee.json() + " checked in " + (concerned.size() - gaps.size()) + " of "
+                            + counted(concerned.size(), "run") + "; " + first.describe());
         });
     }
 }

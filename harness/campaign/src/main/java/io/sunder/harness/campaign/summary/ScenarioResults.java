@@ -3,11 +3,9 @@ package io.sunder.harness.campaign.summary;
 import io.sunder.harness.campaign.runs.Proportion;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.decision.Result;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
-/** The results of one scenario in a campaign. The template {@code campaign.html} calls its public methods. */
+/** The results of one scenario in a campaign. */
 record ScenarioResults(String scenario, List<RunSummary> results) {
     /** Groups results by scenario, in the order of each scenario's first result. */
     static List<ScenarioResults> of(List<RunSummary> all) {
@@ -37,11 +35,6 @@ record ScenarioResults(String scenario, List<RunSummary> results) {
         return count(Result.UNKNOWN) + count(Result.PENDING);
     }
 
-    /** Returns the numbers of passed, failed and unknown results, and of harness errors. */
-    public List<Integer> counts() {
-        return List.of(count(Result.PASSED), count(Result.FAILED), unknown(), count(Result.ERROR));
-    }
-
     /** Returns the number of runs that have passed, but have lost acknowledged records. */
     int passedWithLoss() {
         return (int) results.stream()
@@ -51,15 +44,8 @@ record ScenarioResults(String scenario, List<RunSummary> results) {
     }
 
     /** Returns the failures among the runs that ended as expected or failed. */
-    public Proportion failures() {
+    Proportion failures() {
         return new Proportion(count(Result.FAILED), count(Result.FAILED) + count(Result.PASSED));
-    }
-
-    /** Returns the violations of all runs as a text such as {@code lost-write 12, duplicate 1}. */
-    public String anomalies() {
-        Map<String, Long> violations = new LinkedHashMap<>();
-        results.forEach(result -> result.violations().forEach((kind, n) -> violations.merge(kind, n, Long::sum)));
-        return RunSummary.describe(violations);
     }
 
     /** Returns the names of the anomalies in the failed runs, sorted. */
@@ -70,9 +56,5 @@ record ScenarioResults(String scenario, List<RunSummary> results) {
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    public long roundedSeconds() {
-        return Math.round(results.stream().mapToDouble(RunSummary::seconds).sum());
     }
 }

@@ -83,7 +83,8 @@ public final class Results {
                 List.of("around it: fault f1 (kill broker-1)"),
                 Guarantees.NONE,
                 Optional.empty(),
-                List.of());
+                Set.of(),
+                RunFigures.NONE);
         return timed(RunSummary.of(new RunKey(scenario, seed), outcome, "store/" + scenario), 61.25);
     }
 
@@ -123,7 +124,8 @@ public final class Results {
                 List.of(),
                 Guarantees.NONE,
                 Optional.empty(),
-                List.of());
+                Set.of(),
+                RunFigures.NONE);
     }
 
     /** Returns the numbers of violations by anomaly name. */

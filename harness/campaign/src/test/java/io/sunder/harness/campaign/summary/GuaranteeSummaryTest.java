@@ -47,7 +47,8 @@ class GuaranteeSummaryTest {
                 .isEqualTo("ALLOWED  only allowed losses: 2 acknowledged records in 2 of 2 runs");
         for (String document : List.of(JUnitXml.of(report), CampaignHtml.of(report, CampaignTrend.EMPTY))) {
             assertThat(document.replace("&#x3D;", "=").replace("&#61;", "="))
-                    .contains(LOSS, "replication checked in 0 of 2 runs; the invariants could not be checked");
+                    .contains(LOSS, "replication checked in 0 of 2 runs; the invariants could not be checked")
+                    .doesNotContain("atomicity checked");
         }
         assertThat(CampaignHtml.of(report, CampaignTrend.EMPTY))
                 .containsSubsequence("<main>", "data-tone=\"allowed\"", "<h1>ALLOWED");

@@ -55,16 +55,6 @@ class SummariesTest {
     }
 
     @Test
-    void theTableCountsByScenario() {
-        List<String> lines = report(Optional.empty()).table().lines().toList();
-        assertEquals(3, lines.size());
-        assertEquals(
-                "quickstart     1      1       1       1  1 of 2 (50 %, 95 % interval 9-91 %)      lost-write 3",
-                lines.get(1));
-        assertTrue(lines.get(2).startsWith("control        1      0       0       0  0 of 1"), lines.get(2));
-    }
-
-    @Test
     void junitXmlDistinguishesFailuresFromErrors() throws Exception {
         Document xml = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
@@ -133,10 +123,8 @@ class SummariesTest {
         assertTrue(html.contains("not shown: 1 failed run"), html);
         assertTrue(html.contains("<li>2026-12-04 22:00 UTC</li><li>seeds 1..6</li>"), html);
         assertTrue(
-                html.contains("FAILED</span></td><td>lost-write 3</td>"
-                        + "<td class=\"n\" data-count=\"1\">1</td>".repeat(4)),
+                html.matches("(?s).*quickstart</th><td><span[^>]*>FAILED<.*<td>1 of 2 .*<td>lost-write 3</td>.*"),
                 html);
-        assertTrue(html.contains("</td><td class=\"n\">131</td>"), html);
         assertTrue(
                 html.contains(
                         "<td>quickstart</td><td>kafka:4.4.0</td><td>build=1, runtime=process, link engine=Auto, properties.a=1</td>"),
@@ -180,7 +168,7 @@ class SummariesTest {
         assertTrue(lines.get(1).startsWith("::warning title="));
         Path summary = folder.resolve("summary.md");
         GitHubNotes.summarize(report(Optional.empty()), Map.of("GITHUB_STEP_SUMMARY", summary.toString()));
-        assertTrue(Files.readString(summary).contains("| quickstart | 1 | 1 | 1 | 1 | 1 of 2"));
+        assertTrue(Files.readString(summary).contains("1 unknown, 1 passed, 2 not run | 1 of 2"));
         assertTrue(Files.readString(summary).contains("\n\nnot shown: 1 failed run\n"));
         assertDescribesTheFailure(Files.readString(summary));
         GitHubNotes.summarize(report(Optional.empty()), Map.of());

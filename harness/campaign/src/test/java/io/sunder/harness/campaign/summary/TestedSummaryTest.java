@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.campaign.runs.Liveness;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.RunFigures;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunOutcome;
 import io.sunder.harness.campaign.runs.RunStore;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,7 +54,8 @@ class TestedSummaryTest {
                 List.of(),
                 guarantees,
                 Optional.of(provenance),
-                List.of());
+                Set.of(),
+                RunFigures.NONE);
         return Results.timed(RunSummary.of(new RunKey(scenario, 1), outcome, ""), 1);
     }
 

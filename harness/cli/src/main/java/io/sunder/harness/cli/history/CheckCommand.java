@@ -1,5 +1,7 @@
 package io.sunder.harness.cli.history;
 
+import io.sunder.harness.campaign.summary.ResultRow;
+import io.sunder.harness.campaign.summary.ResultTable;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.SharedOptions;
@@ -100,6 +102,8 @@ public final class CheckCommand implements Callable<Integer> {
     @Mixin
     private VerbosityOptions verbosity = new VerbosityOptions();
 
+    private final List<ResultRow> rows = new ArrayList<>();
+
     @Override
     public Integer call() throws InterruptedException {
         validateOptions();
@@ -113,6 +117,7 @@ public final class CheckCommand implements Callable<Integer> {
             }
         }
         if (files.size() > 1 && !json) {
+            StandardOutput.console().verbatim(new ResultTable("history", rows).text());
             System.out.println(total(codes));
         }
         return warmUp ? ExitCode.VALID : codes.stream().reduce(ExitCode.VALID, ExitCode::worse);
@@ -152,6 +157,7 @@ public final class CheckCommand implements Callable<Integer> {
             });
             StoredVerdict.difference(source, verdict).ifPresent(text -> System.err.println("sunder: note: " + text));
             print(verdict, clues, input.arguments());
+            rows.add(ResultRow.of(source.where(), verdict));
             return ExitCode.of(Decision.of(verdict));
         } catch (HistoryException e) {
             return failed(source, e.getMessage(), ExitCode.USAGE);
@@ -226,6 +232,7 @@ public final class CheckCommand implements Callable<Integer> {
     /** Reports an error. With {@code --json}, every file gets a line of output, including one that failed. */
     private int failed(HistorySource source, String message, int code) {
         System.err.println("sunder: " + message);
+        rows.add(ResultRow.ofError(source.where()));
         if (json) {
             System.out.println(JsonNodeFactory.instance
                     .objectNode()

@@ -25,7 +25,8 @@ public enum FolderKind {
 
     private static final class Entries {
         static final String JOB = "runs|results\\.jsonl|job\\.json";
-        static final String CAMPAIGN = JOB + "|shard\\.json|nights\\.json|outcome\\.txt|junit\\.xml|summary\\.html";
+        static final String CAMPAIGN =
+                JOB + "|shard\\.json|nights\\.json|outcome\\.txt|junit\\.xml|summary\\.html|summary-table\\.csv";
     }
 
     final String command;

@@ -19,6 +19,7 @@ import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunExecutor;
+import io.sunder.harness.campaign.runs.RunFigures;
 import io.sunder.harness.campaign.runs.RunOutcome;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.TimeBudget;
@@ -167,7 +168,8 @@ class ReferenceCampaignTest {
                 Guarantees.NONE,
                 Optional.of(new Provenance(
                         "1", "", trunk, List.of(), client, true, List.of(), List.of(), List.of(), false, List.of())),
-                List.of());
+                Set.of(),
+                RunFigures.NONE);
         RunDirectory run =
                 RunDirectory.create(attempt.settings().store(), attempt.key().scenario(), Instant.now());
         return new RunSummary(

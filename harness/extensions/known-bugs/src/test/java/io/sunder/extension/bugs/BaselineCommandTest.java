@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.sunder.harness.campaign.Merge;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.RunFigures;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunOutcome;
 import io.sunder.harness.campaign.runs.RunSummary;
@@ -27,6 +28,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,7 +76,8 @@ class BaselineCommandTest {
                 run.details(),
                 run.guarantees(),
                 run.provenance(),
-                List.of());
+                Set.of(),
+                RunFigures.NONE);
         return new RunSummary(run.key(), run.expected(), outcome, 0, run.runPath(), List.of());
     }
 
@@ -97,7 +100,7 @@ class BaselineCommandTest {
         night(result(2, new SyntheticRun(SyntheticRun.KAFKA_15591), ExpectedVerdict.VALID)
                 .movedTo(folder.resolve("run2").toString()));
 
-        sunder(CAMPAIGN).expect(ExitCode.INVALID, "to accept only KAFKA-15591", "run2 --ticket KAFKA-15591");
+        sunder(CAMPAIGN).expect(ExitCode.INVALID, "sunder baseline add", "run2 --ticket KAFKA-15591");
         assertThat(folder.resolve("night/summary.html")).content().contains("--ticket KAFKA-15591");
         assertThat(folder.resolve("night/junit.xml")).content().contains("--ticket KAFKA-15591");
 
