@@ -202,14 +202,18 @@ final class FollowedReplica {
     private void add(Limit limit, int leader, long offset, long from, long to, int bytes, Optional<String> code) {
         Kind kind = limit.kind();
         if (to - from > (kind == Kind.NO_FETCH || kind == Kind.LEADER ? PROMPT_NANOS : 0)) {
-            bottlenecks.add(
-                    limit,
-                    leader,
-                    new Moment(from, log.endOffsetAt(from - 1), offset, copiedBytes),
-                    new Moment(to, log.endOffsetAt(to), offset, copiedBytes + bytes),
-                    to - log.hadSince(offset),
-                    bytes,
-                    code);
+            // A fetcher starts a moment after its partition, which says nothing about a later fault.
+            boolean starting = copiedBytes == 0 && to - log.hadSince(offset) < DISTURBED_MS * 1_000_000;
+            if (!starting) {
+                bottlenecks.add(
+                        limit,
+                        leader,
+                        new Moment(from, log.endOffsetAt(from - 1), offset, copiedBytes),
+                        new Moment(to, log.endOffsetAt(to), offset, copiedBytes + bytes),
+                        to - log.hadSince(offset),
+                        bytes,
+                        code);
+            }
             listener.limited(kind, from, to);
         }
     }
@@ -217,7 +221,7 @@ final class FollowedReplica {
     /** Returns the figures at the end of a run. */
     FollowerResult result(boolean traced, long nanos) {
         TimeBounds longest = lag.longest();
-        List<Bottleneck> limits = bottlenecks.worst(longest.atLeastMs());
+        List<Bottleneck> limits = bottlenecks.worst(longest.atLeastMs() < DISTURBED_MS ? 0 : longest.atLeastMs());
         TimeBounds outside = absences.total(nanos);
         boolean disturbed = outside.atLeastMs() > 0
                 || !absences.exitsByLeader().isEmpty()

@@ -209,6 +209,18 @@ class FollowerFiguresTest {
     }
 
     @Test
+    void theStartOfAFetcherIsNoBottleneck() {
+        run.events = OUTSIDE;
+        run.write(100, 2);
+        trace.at(800, 0);
+        run.copy(3, 0, 1);
+        assertThat(run.verdict().followers().disturbed())
+                .isNotEmpty()
+                .flatMap(FollowerResult::bottlenecks)
+                .isEmpty();
+    }
+
+    @Test
     void oneEmptyResponseIsNoEvidenceOfAThrottle() {
         run.events = OUTSIDE;
         run.write(1000, 2);
