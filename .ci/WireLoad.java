@@ -33,9 +33,15 @@ void main(String[] arguments) throws Exception {
             Thread.sleep(Duration.between(Instant.now(), start.plusMillis(20L * i)));
             producer.send(new ProducerRecord<>("orders", i % partitions, null, new byte[100_000]));
         }
-        long copied = recordBytes(follower) / seconds;
+        IO.println(recordBytes(follower) / seconds + " " + smallestIsr());
+    }
+}
+
+/** Uses a new client, because an older one may ask the follower, which it cannot reach. */
+int smallestIsr() throws Exception {
+    try (var admin = Admin.create(Map.of("bootstrap.servers", leader))) {
         var topic = admin.describeTopics(List.of("orders")).allTopicNames().get().get("orders");
-        IO.println(copied + " " + topic.partitions().stream().mapToInt(p -> p.isr().size()).min().orElseThrow());
+        return topic.partitions().stream().mapToInt(p -> p.isr().size()).min().orElseThrow();
     }
 }
 

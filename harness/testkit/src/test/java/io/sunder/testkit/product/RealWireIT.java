@@ -19,9 +19,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
@@ -46,6 +47,7 @@ class RealWireIT {
               - wait: {acked: 50}
             """;
     private static final int FAULT_SECONDS = 20;
+    private static final int RECORD_BYTES = 100_000;
     private static final String LAG_LIMIT = "replica.lag.time.max.ms=10000 ";
     private static final List<String> TIMEOUTS = List.of("due to request timeout", "socket connection setup timeout");
     private static final String SIMULATION = "--runtime=simulation";
@@ -148,17 +150,22 @@ class RealWireIT {
     private static Follower follower(Path store) {
         SavedVerdict verdict = SavedVerdict.latest(store);
         Duration start = verdict.firstFaultTime();
-        LongAdder bytes = new LongAdder();
+        long records = copiedRecords(store, start.plusSeconds(FAULT_SECONDS)) - copiedRecords(store, start);
+        return new Follower(records * RECORD_BYTES / FAULT_SECONDS, verdict.leftIsr(2));
+    }
+
+    /** Returns the sum of the offsets that the follower had reached at a time. */
+    private static long copiedRecords(Path store, Duration time) {
+        Map<String, Long> offsets = new HashMap<>();
         TraceFile.at(store.resolve("latest").resolve(TraceFile.NAME)).read(entry -> {
             if (entry instanceof TraceMessage message
-                    && message.body() instanceof FetchApi.Response response
-                    && message.to().equals("2")
-                    && message.from().equals("1")
-                    && message.timeNanos() > start.toNanos()
-                    && message.timeNanos() < start.plusSeconds(FAULT_SECONDS).toNanos()) {
-                response.partitions().forEach(partition -> bytes.add(partition.bytes()));
+                    && message.body() instanceof FetchApi.Request request
+                    && message.from().equals("2")
+                    && message.to().equals("1")
+                    && message.timeNanos() < time.toNanos()) {
+                request.partitions().forEach(position -> offsets.put(position.partition(), position.fetchOffset()));
             }
         });
-        return new Follower(bytes.sum() / FAULT_SECONDS, verdict.leftIsr(2));
+        return offsets.values().stream().mapToLong(Long::longValue).sum();
     }
 }
