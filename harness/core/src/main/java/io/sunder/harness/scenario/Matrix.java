@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.config.types.Password;
 
 /**
  * Makes one scenario many: a {@link MatrixCell} for each combination of the values under its key {@code matrix}, and of
@@ -144,8 +145,8 @@ public final class Matrix {
             labels.put(entry.getKey(), MatrixAxis.label(entry.getValue()));
             varied = uses.containsKey(entry.getKey()) ? varied : vary(varied, entry.getKey(), entry.getValue());
         }
-        ScenarioDocument masked = varied.applyTo(document, _ -> true).maskingSettings();
-        values.forEach((key, value) -> requirePlain(key, value, masked));
+        ScenarioDocument edited = varied.applyTo(document, _ -> true);
+        values.forEach((key, value) -> requirePlain(key, value, edited));
         Coordinates coordinates = new Coordinates(
                 document.at("name")
                         .map(YamlValue::text)
@@ -184,15 +185,15 @@ public final class Matrix {
     }
 
     /** Refuses a value that refers to the matrix, or that the files of a run would hide. */
-    private void requirePlain(String key, YamlValue value, ScenarioDocument masked) {
+    private void requirePlain(String key, YamlValue value, ScenarioDocument cell) {
         String label = MatrixAxis.label(value);
         if (REFERENCE.matcher(label).find()) {
             throw value.error("a varied value cannot contain matrix(NAME)");
         }
         if (uses.getOrDefault(key, List.of(key)).stream()
-                .flatMap(path -> masked.at(path).stream())
-                .map(used -> SecretSettings.maskedText(MatrixAxis.label(used)))
-                .anyMatch(shown -> SecretSettings.isMasked(shown) && !shown.contains(label))) {
+                .flatMap(path -> cell.maskedAt(path).stream())
+                .filter(SecretSettings::isMasked)
+                .anyMatch(shown -> !shown.replace(Password.HIDDEN, "\0").contains(label))) {
             throw value.error("a secret cannot be varied, because names and tables show each value");
         }
     }

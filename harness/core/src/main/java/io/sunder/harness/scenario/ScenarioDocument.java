@@ -267,6 +267,14 @@ public final class ScenarioDocument {
         return edited;
     }
 
+    /** Returns the value with a path on one line, with its secrets masked. */
+    Optional<String> maskedAt(String path) {
+        Matcher setting = DOTTED_KEY.matcher(path);
+        String name = setting.matches() ? ClusterSpec.name(setting.group(2)) : "";
+        return at(path).map(value ->
+                SecretSettings.maskedValue(name, value.isScalar() ? value.text() : YamlLayout.inline(value)));
+    }
+
     private List<String> keys(String path) {
         Matcher dotted = DOTTED_KEY.matcher(path);
         List<String> keys = new ArrayList<>();

@@ -121,6 +121,7 @@ class MatrixTest {
             {matrix: {a: [x]}, properties: {ssl.key.password: matrix(a)}} | seed=1 | a secret cannot be varied
             {}                                | properties.sasl.jaas.config=x,y | a secret cannot be varied
             {}                                | workload.producer={ssl.key.password: x} | a secret cannot be varied
+            {}                                | workload.env.DB_PASSWORD=d,e | a secret cannot be varied
             {}                                | brokers=3,3 | twice
             {}                                | brokers=    | at least one
             {}                                | brokers     | KEY=A,B

@@ -84,19 +84,26 @@ public sealed interface RunOutcome {
 
         /** Returns the outcome of a run, with those of its gaps that count. */
         public static Checked of(RunResult run, List<String> gaps) {
+            Verdict verdict = run.verdict();
             return of(
-                    run.verdict(),
+                    verdict,
                     run.violations(),
                     gaps,
-                    Liveness.of(run.verdict(), run.violations(), run.stallError()));
+                    run.stallError(),
+                    verdict.violations().isEmpty() ? List.of() : detailsOf(verdict));
         }
 
         /** Returns the outcome of a history that was only checked, and not diagnosed. */
         public static Checked of(Verdict verdict) {
-            return of(verdict, List.of(), verdict.unknownMessages(), Liveness.of(verdict, List.of(), Optional.empty()));
+            return of(verdict, List.of(), verdict.unknownMessages(), Optional.empty(), List.of());
         }
 
-        private static Checked of(Verdict verdict, List<ViolationGroup> groups, List<String> gaps, Liveness liveness) {
+        private static Checked of(
+                Verdict verdict,
+                List<ViolationGroup> groups,
+                List<String> gaps,
+                Optional<String> stallError,
+                List<String> details) {
             Map<String, Long> violations = new LinkedHashMap<>();
             verdict.violations().forEach(found -> violations.merge(found.kind().json(), found.count(), Long::sum));
             return new Checked(
@@ -105,8 +112,8 @@ public sealed interface RunOutcome {
                     violations,
                     groups,
                     gaps,
-                    liveness,
-                    violations.isEmpty() ? List.of() : detailsOf(verdict),
+                    Liveness.of(verdict, groups, stallError),
+                    details,
                     verdict.guarantees(),
                     verdict.provenance(),
                     Stream.of(Guarantee.values())
