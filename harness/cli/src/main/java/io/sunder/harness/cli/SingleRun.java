@@ -42,6 +42,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 
 /** The form of {@code sunder run} that runs one scenario once, on a new cluster, and prints the verdict. */
 final class SingleRun {
@@ -101,6 +102,12 @@ final class SingleRun {
         if (own.watch) {
             return watch(known);
         }
+        if (own.print && reader.apply(scenario).size() > 1 && !hasEdits()) {
+            List<MatrixCell> cells = reader.apply(scenario);
+            MatrixCell.forEach(cells, cell -> DryRun.validate(cell, resolve(cell)));
+            System.out.print(cells.getFirst().text());
+            return ExitCode.VALID;
+        }
         MatrixCell cell = onlyCell();
         RunSettings settings = resolve(cell);
         if (own.print) {
@@ -116,14 +123,21 @@ final class SingleRun {
         }
     }
 
+    private boolean hasEdits() {
+        ParseResult parsed = command.commandLine().getParseResult();
+        return !options.overrides().isEmpty()
+                || parsed.hasMatchedOption(MatrixAxis.OPTION)
+                || parsed.hasMatchedOption("--adapt");
+    }
+
     private MatrixCell onlyCell() {
         List<MatrixCell> cells = reader.apply(scenario);
         if (cells.size() > 1) {
             String choice = cells.getFirst().coordinates().values().keySet().stream()
                     .map(key -> " " + MatrixAxis.OPTION + " " + key + "=VALUE")
                     .collect(Collectors.joining());
-            throw new UsageException((own.print ? "--print" : "--watch") + " needs one scenario, but " + scenario
-                    + " has " + cells.size() + " cells; choose one with" + choice);
+            throw new UsageException((own.print ? "--print with options" : "--watch") + " needs one scenario, but "
+                    + scenario + " has " + cells.size() + " cells; choose one with" + choice);
         }
         return cells.getFirst();
     }

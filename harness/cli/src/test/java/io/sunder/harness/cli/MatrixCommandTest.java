@@ -54,7 +54,8 @@ class MatrixCommandTest {
 
     @Test
     void whatTakesOneScenarioNeedsOneCell() {
-        sunder("run ~m.yaml --print").expect(ExitCode.USAGE, "has 2 cells", "--vary rate=VALUE");
+        sunder("run ~m.yaml --print").expect(ExitCode.VALID, "matrix: {rate: [50, 80]}");
+        sunder("run ~m.yaml --brokers 5 --print").expect(ExitCode.USAGE, "has 2 cells", "--vary rate=VALUE");
         sunder("up ~m.yaml").expect(ExitCode.USAGE, "m.yaml:2:1", "one is needed");
 
         Invocation one = sunder("run ~m.yaml --vary rate=80 --print");

@@ -16,10 +16,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The scenarios that are installed with Sunder. Each is a resource {@code scenarios/NAME.yaml}. The core lists its own
- * in {@code scenarios/index.txt}, and an extension lists its own in {@code scenarios/index-EXTENSION.txt}.
+ * in {@code scenarios/index.txt}, and an extension lists its own in {@code scenarios/index-EXTENSION.txt}. Those with a
+ * matrix are listed in {@code matrices.txt} and {@code matrices-EXTENSION.txt} instead.
  */
 public final class ScenarioLibrary {
     private static final String DIRECTORY = "/scenarios/";
@@ -27,7 +29,15 @@ public final class ScenarioLibrary {
 
     private ScenarioLibrary() {}
 
-    /** Returns the names in the recommended reading order. */
+    /** Returns the names of the files that have a matrix. */
+    public static List<String> matrices() {
+        return Stream.concat(Stream.of(""), Extensions.all().stream().map(extension -> "-" + extension.name()))
+                .flatMap(suffix -> resource("matrices" + suffix + ".txt").stream())
+                .flatMap(String::lines)
+                .toList();
+    }
+
+    /** Returns the names of the single scenarios, in the recommended reading order. */
     public static List<String> names() {
         return groups().values().stream().flatMap(List::stream).toList();
     }
@@ -58,7 +68,10 @@ public final class ScenarioLibrary {
     /** Returns what to try instead of a name that is not in the library. */
     public static String advice(String name) {
         List<String> absent = BundledExtensions.absent();
-        return Suggestion.of(name, names()) + "'sunder list scenarios --all' shows all"
+        return Suggestion.of(
+                        name,
+                        Stream.concat(names().stream(), matrices().stream()).toList())
+                + "'sunder list scenarios --all' shows all"
                 + (absent.isEmpty()
                         ? ""
                         : ", except those of the extensions that are not installed: " + String.join(", ", absent));
@@ -66,7 +79,7 @@ public final class ScenarioLibrary {
 
     /** Returns the YAML of a scenario, or empty if the library has no scenario with this name. */
     public static Optional<String> text(String name) {
-        return names().contains(name) ? resource(name + ".yaml") : Optional.empty();
+        return names().contains(name) || matrices().contains(name) ? resource(name + ".yaml") : Optional.empty();
     }
 
     /**

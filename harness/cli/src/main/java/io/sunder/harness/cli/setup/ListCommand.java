@@ -8,6 +8,7 @@ import io.sunder.harness.fault.nemesis.FaultKinds;
 import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.io.console.WordWrap;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.WorkloadParser;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Parameters;
 public final class ListCommand implements Runnable {
     enum Subject {
         SCENARIOS,
+        MATRICES,
         FAULTS,
         NEMESES,
         WORKLOADS,
@@ -67,7 +69,7 @@ public final class ListCommand implements Runnable {
             paramLabel = "SUBJECT",
             arity = "0..*",
             description =
-                    "scenarios, faults, nemeses, workloads, anomalies, targets or defects (default: every subject).")
+                    "scenarios, matrices, faults, nemeses, workloads, anomalies, targets or defects (default: every subject).")
     private List<String> subjectNames = new ArrayList<>();
 
     @Override
@@ -125,6 +127,7 @@ public final class ListCommand implements Runnable {
                 ScenarioLibrary.names().stream()
                         .filter(name -> all || FIRST_SCENARIOS.contains(name))
                         .forEach(name -> lines.put(name, describeScenario(name)));
+            case MATRICES -> ScenarioLibrary.matrices().forEach(name -> lines.put(name, describeMatrix(name)));
             case FAULTS -> {
                 FaultKinds.ALL.forEach(kind -> lines.put(kind.name(), kind.description()));
                 lines.put("(targets)", Selector.FORMS);
@@ -154,6 +157,13 @@ public final class ListCommand implements Runnable {
 
     private static String describe(PlantedDefect defect) {
         return String.format(Locale.ROOT, "%-8s %-22s %s", defect.era(), defect.anomaly(), defect.description());
+    }
+
+    /** Returns the question with which the description begins. */
+    private static String describeMatrix(String name) {
+        ScenarioDocument file =
+                ScenarioDocument.parse(name, ScenarioLibrary.text(name).orElseThrow());
+        return file.at("about").orElseThrow().text().replaceFirst("(?s)\\?.*", "?");
     }
 
     private static String describeScenario(String name) {

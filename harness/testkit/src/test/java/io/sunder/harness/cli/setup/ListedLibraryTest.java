@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.cli.Invocation;
+import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,17 @@ class ListedLibraryTest {
                 .containsSubsequence("correct broker", "  quickstart ", "Bugs of released Kafka", "  kafka-9199 ")
                 .containsPattern("  vacuous .* Expected: unknown")
                 .doesNotContain("Expected: valid");
+    }
+
+    @Test
+    void everyMatrixIsListedAndAllItsCellsCanRun() {
+        assertThat(listed("list matrices"))
+                .contains("tune-fetch-size", "tune-throttle")
+                .allSatisfy(name -> {
+                    Invocation checked = Invocation.of(Path.of(""), "run --dry-run " + name);
+                    checked.expect(ExitCode.VALID, " runs of ");
+                    assertThat(checked.output()).doesNotContain("warning");
+                });
     }
 
     @Test
