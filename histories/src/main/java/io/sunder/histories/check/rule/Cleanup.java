@@ -127,6 +127,17 @@ public final class Cleanup {
                                 : retention(records.offsetOrClaim(row), absence.toEvent()));
     }
 
+    /**
+     * Like {@link #ofAnother}, but a request explains nothing. It deletes only from the log of its time, which may be the
+     * one that a later election has discarded.
+     */
+    public Ruling ofAnotherByPolicy(int row, Absence absence) {
+        boolean onRequest = !requested
+                .ofOffset(records.offsetOrClaim(row), records.invoked(row), absence.toEvent())
+                .isForbidden();
+        return onRequest ? compaction.ofAnotherAtOffset(row, absence.toEvent()).asNormal() : ofAnother(row, absence);
+    }
+
     /** Rules on a leader that no longer has an offset at the given event, whether that of a record or of a marker. */
     public Ruling retention(long offset, long detectedEvent) {
         // An unknown entry is at most as old as a history with all sends.

@@ -150,7 +150,7 @@ public final class Positions {
                                 ? Ruling.FORBIDDEN
                                 : ofPolledPosition(
                                         gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap)))
-                        .or(() -> cleanup.ofAnother(row, Absence.inGap(partition.history(), gaps, gap))))
+                        .or(() -> cleanup.ofAnotherByPolicy(row, Absence.inGap(partition.history(), gaps, gap))))
                 .or(() -> losses.ofRemoteSegment(partition.records().invoked(row), gaps.completed(gap)));
     }
 
