@@ -7,11 +7,13 @@ import static org.awaitility.Awaitility.await;
 import io.sunder.harness.link.AppliedEffect;
 import io.sunder.harness.link.Blackhole;
 import io.sunder.harness.link.Direction;
+import io.sunder.harness.link.EngineUnderTest;
 import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.FrameEffect.FrameFilter;
 import io.sunder.harness.link.Limit;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.link.Stall;
+import io.sunder.harness.link.Throttle;
 import io.sunder.harness.proxy.frame.FrameHandling;
 import io.sunder.histories.trace.MessageDelivery;
 import io.sunder.histories.trace.ProtocolEvent;
@@ -133,6 +135,18 @@ class TraceRecorderTest extends TracedLinks {
         wire.request(produce());
 
         assertThat(finish()).containsExactly(PRODUCE + " HELD", "message 0 is delivered", PRODUCE);
+    }
+
+    @Test
+    @Tag("ci")
+    void aFrameThatTheEngineHoldsInFrontOfToxiproxyIsHeld() throws IOException {
+        start(LinkMesh.throughToxiproxy(EngineUnderTest.program(), 1));
+        begin(NO_LIMIT);
+        Wire wire = connect(CLIENT);
+        mesh.apply(CLIENT, new Throttle(1).on(CLIENT, 1), Direction.REQUEST);
+        wire.request(produce());
+
+        assertThat(finish()).containsExactly(PRODUCE + " HELD", "message 0 is delivered");
     }
 
     @Test

@@ -216,7 +216,8 @@ public final class Flow {
                 .map(each -> FrameRule.of(each.toxic()))
                 .toList());
         detour.ifPresent(stage -> stage.reconcile(toxics));
-        tap.expectTransit(detour.filter(stage -> !stage.mayKeepBytes()).isPresent());
+        tap.expectTransit(detour.filter(stage -> !stage.mayKeepBytes()).isPresent()
+                && stages.stream().noneMatch(each -> each.stage() instanceof QueueingStage));
         advance();
     }
 
