@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
 /** The engine of a conformance test, and a listening socket as its upstream. */
-public final class EngineUnderTest implements AutoCloseable {
+final class EngineUnderTest implements AutoCloseable {
     /** The variable with the path of the real server. Tests of that server are skipped if it is unset. */
     static final String VARIABLE = "SUNDER_TOXIPROXY";
 
@@ -46,7 +46,7 @@ public final class EngineUnderTest implements AutoCloseable {
     }
 
     /** Returns the real server, or skips the test. */
-    public static Path program() {
+    static Path program() {
         String program = System.getenv().getOrDefault(VARIABLE, "");
         Assumptions.assumeFalse(
                 program.isBlank(),

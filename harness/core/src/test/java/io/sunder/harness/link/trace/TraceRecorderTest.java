@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.sunder.harness.link.AppliedEffect;
 import io.sunder.harness.link.Blackhole;
 import io.sunder.harness.link.Direction;
-import io.sunder.harness.link.EngineUnderTest;
 import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.FrameEffect.FrameFilter;
 import io.sunder.harness.link.Limit;
@@ -140,7 +139,7 @@ class TraceRecorderTest extends TracedLinks {
     @Test
     @Tag("ci")
     void aFrameThatTheEngineHoldsInFrontOfToxiproxyIsHeld() throws IOException {
-        start(LinkMesh.throughToxiproxy(EngineUnderTest.program(), 1));
+        start(LinkMesh.throughToxiproxy(realToxiproxy(), 1));
         begin(NO_LIMIT);
         Wire wire = connect(CLIENT);
         mesh.apply(CLIENT, new Throttle(1).on(CLIENT, 1), Direction.REQUEST);
