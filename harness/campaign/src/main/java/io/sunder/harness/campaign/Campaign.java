@@ -243,6 +243,10 @@ public final class Campaign {
                             own.remarks().stream(),
                             caveat.stream(),
                             scenarios.skipped().stream(),
+                            scenarios.scenarios().stream()
+                                    .flatMap(each -> each.takenFrom().stream())
+                                    .flatMap(files -> files.describe().stream())
+                                    .distinct(),
                             scenarios.targets().flatMap(target -> InternalNames.missingIn(target).stream()))
                     .flatMap(lines -> lines)
                     .toList());

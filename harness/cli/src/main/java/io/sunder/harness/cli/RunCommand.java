@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
             "  sunder run my.yaml --runtime simulation --watch",
             "  sunder run defect-kip-101 --defect KIP-101",
             "  sunder run my.yaml --vary target=kafka:3.9.1,kafka:4.4.0 --vary workload.producer.acks=1,all",
+            "  sunder run scenarios/ --from server.properties producer.properties",
             "  sunder run scenarios/ --dry-run",
             "  sunder run scenarios/ --seeds 1..50 --budget 2h --folder tonight",
             "",

@@ -15,6 +15,7 @@ import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.ReproducedBug;
+import io.sunder.harness.scenario.TakenFrom;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
@@ -58,6 +59,13 @@ public final class RunOutput {
                 differences.isEmpty()
                         ? "reproduces " + bug.ticket()
                         : "differs from " + bug.ticket() + ": " + String.join(", ", differences));
+    }
+
+    /** Names the user's files of configuration, and what was assumed or ignored. */
+    void takenFrom(TakenFrom files) {
+        files.describe().stream()
+                .map(line -> line.split(": ", 2))
+                .forEach(parts -> summary.addInFull(parts.length == 2 ? parts[0] : "note", parts[parts.length - 1]));
     }
 
     /** Adds what the user's own programs have appended to the history. */

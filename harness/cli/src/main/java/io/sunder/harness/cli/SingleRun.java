@@ -164,6 +164,7 @@ final class SingleRun {
             do {
                 shutdown.exitWith(ExitCode.UNKNOWN);
                 Runtimes.all().forEach(ClusterRuntime::forgetLocalBuilds);
+                options.forgetFiles();
                 try {
                     execute(resolve(onlyCell()), known, console, stop, shutdown);
                 } catch (SunderException e) {
@@ -235,6 +236,7 @@ final class SingleRun {
         Scenario tested = settings.scenario();
         RunOutput output = new RunOutput(console, result, decision);
         ReproducedBug.of(settings.scenario().document()).ifPresent(bug -> output.reproducing(bug, result.directory()));
+        tested.takenFrom().ifPresent(output::takenFrom);
         if (console.isVerbose()) { // lists the findings by cause, as a campaign does
             RunSummary listed = RunSummary.of(PlannedRun.of(settings).key(), tested.expected(), result);
             FindingSummary.of(List.of(listed.against(known)), known).lines().forEach(console::detail);

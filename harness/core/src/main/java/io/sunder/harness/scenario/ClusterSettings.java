@@ -3,6 +3,7 @@ package io.sunder.harness.scenario;
 import io.sunder.harness.broker.InheritedSetting;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Security;
+import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.io.yaml.SecretSettings;
@@ -70,6 +71,41 @@ public record ClusterSettings(
         return Stream.concat(Stream.of(name), InheritedSetting.preferredTo(name).stream())
                 .map(replaced -> replaced + nodes)
                 .toList();
+    }
+
+    /**
+     * Returns the properties for other numbers of nodes. Further nodes repeat the settings of the existing ones.
+     *
+     * @param separate whether combined nodes are split into a broker and a controller with the same settings
+     */
+    public Map<String, String> propertiesFor(int newBrokers, int newControllers, boolean separate) {
+        Map<Integer, Integer> models = new HashMap<>();
+        for (int i = 0; i < newBrokers; i++) {
+            models.put(1 + i, 1 + i % brokers);
+        }
+        for (int i = 0; i < newControllers; i++) {
+            models.put(Node.FIRST_CONTROLLER + i, Node.FIRST_CONTROLLER + i % controllers);
+        }
+        Map<String, String> moved = new HashMap<>();
+        properties.forEach((key, value) -> {
+            String name = ClusterSpec.name(key);
+            models.forEach((id, model) -> {
+                if (key.equals(name) || key.equals(name + "@" + model)) {
+                    moved.put(key.equals(name) ? name : name + "@" + id, value);
+                }
+            });
+        });
+        if (separate && Topology.isCombined(properties)) {
+            moved.remove(Topology.ROLES_PROPERTY);
+            for (int i = 0; i < newControllers; i++) {
+                String ofBroker = "@" + (1 + i % controllers);
+                String ofController = "@" + (Node.FIRST_CONTROLLER + i);
+                properties.keySet().stream()
+                        .filter(key -> key.endsWith(ofBroker))
+                        .forEach(key -> moved.putIfAbsent(ClusterSpec.name(key) + ofController, properties.get(key)));
+            }
+        }
+        return moved;
     }
 
     /** Returns a copy with another number of controllers. */

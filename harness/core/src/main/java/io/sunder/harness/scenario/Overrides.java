@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,18 +23,27 @@ import java.util.stream.Stream;
 public final class Overrides {
 
     /** Changes nothing. */
-    public static final Overrides NONE = new Overrides(List.of());
+    public static final Overrides NONE = new Overrides(List.of(), Optional.empty());
 
     private final List<Change> changes;
 
-    private record Change(String origin, UnaryOperator<ScenarioDocument> edit) {}
+    private final Optional<FromFiles> from;
 
-    private Overrides(List<Change> changes) {
+    /** {@code paths} are those of the settings that the edit sets. */
+    private record Change(String origin, List<String> paths, UnaryOperator<ScenarioDocument> edit) {}
+
+    private Overrides(List<Change> changes, Optional<FromFiles> from) {
         this.changes = changes;
+        this.from = from;
     }
 
     public boolean isEmpty() {
-        return changes.isEmpty();
+        return changes.isEmpty() && from.isEmpty();
+    }
+
+    /** Takes what the scenario does not set from these files, in place of those of its {@code from}. */
+    public Overrides from(FromFiles files) {
+        return new Overrides(changes, Optional.of(files));
     }
 
     /**
@@ -41,7 +51,7 @@ public final class Overrides {
      * overrides a key such as {@code rate} asks for its effect, so it is taken off the unchecked settings.
      */
     public Overrides set(String origin, String path, Object value) {
-        return and(origin, document -> {
+        return and(origin, List.of(path), document -> {
             List<String> unchecked = new ArrayList<>(document.words(UncheckedSettings.KEY));
             boolean removed =
                     unchecked.removeIf(path.replaceFirst("^workload\\.(producer\\.|consumer\\.)?", "")::equals);
@@ -56,7 +66,7 @@ public final class Overrides {
 
     /** See {@link ScenarioDocument#withTarget}. */
     public Overrides target(String origin, String target) {
-        return and(origin, document -> document.withTarget(target));
+        return and(origin, List.of("target"), document -> document.withTarget(target));
     }
 
     /** Sets node properties, and removes those that they {@linkplain ClusterSettings#replaces replace}. */
@@ -67,6 +77,9 @@ public final class Overrides {
                 ? this
                 : and(
                         origin,
+                        properties.keySet().stream()
+                                .map(name -> "properties." + name)
+                                .toList(),
                         document -> document.withAll("properties", properties)
                                 .withoutKeys("properties", replaced.and(old -> !properties.containsKey(old)))
                                 .withoutKeys("target.client", replaced));
@@ -104,15 +117,20 @@ public final class Overrides {
                 : and(origin, document -> document.withAll("contract", fields).withoutKeys("contract", replaced));
     }
 
+    /** Parses a scenario, and {@linkplain #compile compiles} it. */
+    public Scenario parse(String source, String text) {
+        return compile(ScenarioDocument.parse(source, text));
+    }
+
     /**
-     * Compiles a document after these edits.
+     * Compiles a document after these edits, and with the settings of the files of {@code from}.
      *
      * @throws ScenarioException with all errors; it also names each origin that makes a value of the file invalid
      */
     public Scenario compile(ScenarioDocument written) {
         ScenarioSyntax.requireNoMatrix(written.root());
         try {
-            return applyTo(written, _ -> true).compile();
+            return withFiles(applyTo(written, _ -> true)).compile();
         } catch (ScenarioException e) {
             List<ScenarioException> errors = new ArrayList<>(e.parts());
             for (String origin : changes.stream().map(Change::origin).distinct().toList()) {
@@ -129,11 +147,26 @@ public final class Overrides {
 
     private Set<String> invalidPathsWithout(String origin, ScenarioDocument written) {
         try {
-            applyTo(written, Predicate.not(origin::equals)).compile();
+            withFiles(applyTo(written, Predicate.not(origin::equals))).compile();
             return Set.of();
         } catch (ScenarioException e) {
             return e.parts().stream().map(ScenarioException::path).collect(Collectors.toSet());
         }
+    }
+
+    private ScenarioDocument withFiles(ScenarioDocument edited) {
+        return from.or(() -> edited.at(FromFiles.KEY).map(FromFiles::of))
+                .map(files -> ConfigurationMerge.of(edited, files, path -> variedBy(edited, path)))
+                .orElse(edited);
+    }
+
+    private Optional<String> variedBy(ScenarioDocument edited, String path) {
+        return changes.reversed().stream()
+                .filter(change ->
+                        change.paths.stream().anyMatch(set -> path.matches(Pattern.quote(set) + "([.\\[].*)?")))
+                .map(Change::origin)
+                .findFirst()
+                .or(() -> Optional.of("the matrix").filter(_ -> edited.isFromMatrix(path)));
     }
 
     /** Applies the edits of some origins. */
@@ -147,10 +180,14 @@ public final class Overrides {
 
     Overrides andThen(Overrides later) {
         return new Overrides(
-                Stream.concat(changes.stream(), later.changes.stream()).toList());
+                Stream.concat(changes.stream(), later.changes.stream()).toList(), later.from.or(() -> from));
     }
 
     private Overrides and(String origin, UnaryOperator<ScenarioDocument> edit) {
-        return andThen(new Overrides(List.of(new Change(origin, edit))));
+        return and(origin, List.of(), edit);
+    }
+
+    private Overrides and(String origin, List<String> paths, UnaryOperator<ScenarioDocument> edit) {
+        return andThen(new Overrides(List.of(new Change(origin, paths, edit)), Optional.empty()));
     }
 }

@@ -27,8 +27,7 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
     /** The key under which the names that a limit uses have the ids of their nodes. The concrete form reads it. */
     public static final String BOUND_NODES = "bound-nodes";
 
-    /** The keys of a scenario that are kept under {@link #STEPS}. */
-    static final List<String> STEP_KEYS = List.of("faults", "time-limit", "after-last-heal");
+    
 
     public RecordedSchedule {
         run = Map.copyOf(run);

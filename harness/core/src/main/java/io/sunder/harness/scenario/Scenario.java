@@ -39,6 +39,7 @@ import java.util.stream.Stream;
  * @param schedule the faults, the steps between them, and the names of their nodes
  * @param nemesis the generator of additional random faults, if any
  * @param expected the result with which a run passes
+ * @param takenFrom how it differs from the files of its {@code from}, if it had any
  * @param compiledFrom empty for a scenario that a run has recorded or resolved
  */
 public record Scenario(
@@ -54,6 +55,7 @@ public record Scenario(
         Schedule schedule,
         Optional<NemesisSpec> nemesis,
         ExpectedVerdict expected,
+        Optional<TakenFrom> takenFrom,
         Optional<ScenarioDocument> compiledFrom) {
     public Scenario {
         topics = List.copyOf(topics);
@@ -273,6 +275,7 @@ public record Scenario(
                 faults,
                 undrawn,
                 expected,
+                takenFrom,
                 Optional.empty());
     }
 
@@ -300,6 +303,7 @@ public record Scenario(
                 requirements,
                 schedule,
                 nemesis,
-                expected);
+                expected,
+                takenFrom);
     }
 }

@@ -114,6 +114,19 @@ public final class ScenarioDocument {
                 .map(file -> new ScenarioDocument(parsed, "", file.root, root.source()));
     }
 
+    /** Returns whether a matrix has put a value at a path. Only a file has one, and its values keep their positions. */
+    boolean isFromMatrix(String path) {
+        return at(path).stream()
+                .flatMap(YamlValue::andDescendants)
+                .filter(value -> value.isScalar() && value.isWritten())
+                .anyMatch(value -> parsed.isPresent()
+                        && parsed.get()
+                                .root
+                                .at(keys(pathOf(value)))
+                                .filter(old -> old.is(value.text()))
+                                .isEmpty());
+    }
+
     /** Returns whether a value is that of a scenario in the library, or an edited copy of it. */
     boolean isFromLibrary(YamlValue value) {
         return value.isWritten() && ScenarioLibrary.text(root.source()).equals(parsed.map(Parsed::text));

@@ -63,11 +63,6 @@ public final class ScenarioFile {
         return ScenarioDocument.parse(source, text).compile();
     }
 
-    /** Parses a scenario, and {@linkplain Overrides#compile compiles it with overrides}. */
-    public static Scenario parse(String source, String text, Overrides overrides) {
-        return overrides.compile(ScenarioDocument.parse(source, text));
-    }
-
     static Scenario compile(ScenarioDocument document) {
         return scenario(document.root(), false, Optional.of(document));
     }
@@ -105,6 +100,9 @@ public final class ScenarioFile {
      */
     static Scenario scenario(YamlValue root, boolean asPlanned, Optional<ScenarioDocument> document) {
         ScenarioSyntax.requireNoMatrix(root);
+        if (root.at(List.of(FromFiles.KEY)).isPresent()) {
+            throw root.key(FromFiles.KEY).error("cannot be used here; name those files in place of this scenario");
+        }
         ParseErrors errors = new ParseErrors();
         Entries written = ScenarioSyntax.FILE.entries(root);
         Entries file = asPlanned ? withPlannedSteps(written) : withBoundNodes(written);
@@ -160,6 +158,7 @@ public final class ScenarioFile {
                 endsWithSteps ? schedule.until(limits.time()) : schedule,
                 nemesis.orElseThrow(),
                 expect.orElseThrow(),
+                file.find(TakenFrom.KEY.name()).map(TakenFrom::parse),
                 document);
     }
 
@@ -176,7 +175,7 @@ public final class ScenarioFile {
         YamlValue steps = entries.get(RecordedSchedule.STEPS);
         if (steps != null) {
             entries.remove("time-limit");
-            entries.putAll(steps.entries(RecordedSchedule.STEP_KEYS.toArray(String[]::new))
+            entries.putAll(steps.entries("faults", "time-limit", "after-last-heal")
                     .byKey());
         }
         return new Entries(file.owner(), file.syntax(), entries);

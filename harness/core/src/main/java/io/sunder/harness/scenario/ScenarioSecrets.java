@@ -42,6 +42,7 @@ public final class ScenarioSecrets {
                                 .toList()),
                 scenario.nemesis(),
                 scenario.expected(),
+                scenario.takenFrom(),
                 Optional.empty());
     }
 

@@ -86,6 +86,11 @@ public final class ScenarioSyntax {
                     "Values by name, as in {latency: [5ms, 40ms]}. Each combination is a scenario, in which matrix(NAME) stands for a value.")
             .withSynonyms("vary", "parameters");
 
+    static final KeySyntax FROM = key(
+            FromFiles.KEY,
+            ChoiceSyntax.oneOrList(ScalarSyntax.matching("[^\\x00]+", "is not the name of a file")),
+            "Your files of configuration, which give the cluster, the topics and the settings of the clients.");
+
     static final MappingSyntax FILE = MappingSyntax.of(
             key(
                     "name",
@@ -93,6 +98,7 @@ public final class ScenarioSyntax {
                     "The scenario's name, and that of the directory that holds its runs. By default, the file's name."),
             key("about", ScalarSyntax.TEXT, "A description.").withSynonyms("description"),
             MATRIX,
+            FROM,
             key("target", TARGET, "The system under test: kafka:VERSION, kafka-home:DIR, a target file, and others.")
                     .orElse("kafka")
                     .withSynonyms("version", "kafka", "kafka-version"),
@@ -205,6 +211,7 @@ public final class ScenarioSyntax {
             option("runtime"),
             option("toxiproxy"),
             option("ready-timeout"),
+            TakenFrom.KEY,
             // These occur only in a run's schedule.yaml.
             KeySyntax.internal("run", DictionarySyntax.of(ScalarSyntax.TEXT)),
             KeySyntax.internal(RecordedSchedule.STEPS, Syntax.ANY),

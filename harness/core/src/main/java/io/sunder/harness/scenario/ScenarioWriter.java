@@ -78,7 +78,11 @@ public final class ScenarioWriter {
      */
     public static Map<String, String> settings(Scenario scenario) {
         Map<String, Object> entries = entries(scenario);
-        entries.keySet().removeAll(List.of("about", "seed", "target"));
+        entries.keySet().removeAll(List.of("about", "seed", "target", TakenFrom.KEY.name()));
+        scenario.takenFrom()
+                .map(TakenFrom::untested)
+                .filter(all -> !all.isEmpty())
+                .ifPresent(all -> entries.put("untested", all));
         Map<String, String> settings = new TreeMap<>();
         entries.forEach((key, value) -> {
             if (value instanceof Map<?, ?> mapping) {
@@ -198,7 +202,9 @@ public final class ScenarioWriter {
                 "nemesis",
                 scenario.nemesis().map(nemesis -> nemesis.yaml()),
                 "expect",
-                scenario.expected().toYaml());
+                scenario.expected().toYaml(),
+                TakenFrom.KEY.name(),
+                scenario.takenFrom().map(TakenFrom::yaml));
     }
 
     /** Sorts the entries so that equal scenarios are written identically. An empty map is omitted. */

@@ -76,7 +76,7 @@ public record TopicSpec(
     /** The node property with the default replication factor. */
     public static final String DEFAULT_REPLICAS = "default.replication.factor";
 
-    private static final String DEFAULT_NAME = "orders";
+    static final String DEFAULT_NAME = "orders";
 
     /** Defines a topic that the run creates. */
     public TopicSpec(

@@ -156,7 +156,7 @@ class MatrixTest {
         Overrides rate = Overrides.NONE.set("--rate", "workload.rate", 5);
 
         assertThatThrownBy(() -> ScenarioFile.parse("wan.yaml", WAN)).hasMessageContaining("--vary NAME=VALUE");
-        assertThatThrownBy(() -> ScenarioFile.parse("wan.yaml", WAN + "workload: matrix(buffer)", rate))
+        assertThatThrownBy(() -> rate.parse("wan.yaml", WAN + "workload: matrix(buffer)"))
                 .hasMessageContaining("--vary NAME=VALUE");
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OverridesTest {
     private static Scenario parse(String keys, Overrides overrides) {
-        return ScenarioFile.parse("s.yaml", "name: s\n" + keys, overrides);
+        return overrides.parse("s.yaml", "name: s\n" + keys);
     }
 
     private static Overrides brokers(int count) {

@@ -20,7 +20,7 @@ class SavedScenarioTest {
             """;
 
     private static String saved(String text, Overrides overrides) {
-        return ScenarioWriter.file(ScenarioFile.parse("calm.yaml", text, overrides));
+        return ScenarioWriter.file(overrides.parse("calm.yaml", text));
     }
 
     @Test
@@ -98,7 +98,7 @@ class SavedScenarioTest {
         String name = "network-partition";
         Overrides options =
                 Overrides.NONE.target("--target", "bootstrap:a:1").set("--vary", "topics[0].config.segment.ms", 500);
-        Scenario scenario = ScenarioFile.parse(name, ScenarioLibrary.resolve(name), options);
+        Scenario scenario = options.parse(name, ScenarioLibrary.resolve(name));
 
         assertThat(scenario.topics()).allMatch(TopicSpec::unique);
         assertThat(ScenarioFile.parse("scenario.yaml", ScenarioWriter.file(scenario)))

@@ -12,7 +12,6 @@ import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.testkit.mutant.Mutant;
 import io.sunder.workloads.workload.Workload;
@@ -61,10 +60,8 @@ public record CorpusEntry(String name, String text, Optional<String> defect) {
 
     /** Returns the planned run. Its scenario is saved in full, so that its text changes only if the run does. */
     PlannedRun plan(Path store) {
-        Scenario scenario = ScenarioFile.parse(
-                name,
-                text,
-                DefectCatalogue.plant(Overrides.NONE, defect.stream().toList()));
+        Scenario scenario =
+                DefectCatalogue.plant(Overrides.NONE, defect.stream().toList()).parse(name, text);
         RunSettings settings = new RunSettings(
                 scenario.inFull().compile(),
                 store,

@@ -11,7 +11,6 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.Requirements;
 import io.sunder.testkit.defect.GradedRun.Grade;
 import java.nio.file.Path;
@@ -97,8 +96,7 @@ public final class DefectRuns {
         String text = defect.scenarioText().orElseThrow();
         Overrides overrides = DefectCatalogue.plant(Overrides.NONE, planted ? List.of(defect.id()) : List.of())
                 .require("selftest", Requirements.CONTRACT.written());
-        return new PlannedRun(
-                key(defect, planted), settings(ScenarioFile.parse(defect.scenario(), text, overrides), planted));
+        return new PlannedRun(key(defect, planted), settings(overrides.parse(defect.scenario(), text), planted));
     }
 
     private static RunKey key(PlantedDefect defect, boolean planted) {

@@ -59,7 +59,7 @@ final class ComparedEpisodes {
 
     static Scenario mutated(Mutant mutant) {
         List<String> defects = List.of(mutant.name());
-        return ScenarioFile.parse(mutant.name(), mutant.scenarioText(), DefectCatalogue.plant(Overrides.NONE, defects));
+        return DefectCatalogue.plant(Overrides.NONE, defects).parse(mutant.name(), mutant.scenarioText());
     }
 
     /** Simulates a scenario without the oracle's probe. */

@@ -199,8 +199,8 @@ class MutantsBesideBugsIT {
         List<String> names = mutants.stream().map(Mutant::name).toList();
         Overrides planted =
                 DefectCatalogue.plant(Overrides.NONE.target("the test", new MutatedKafka().target()), names);
-        RunSummary result = attribution.simulate(
-                ScenarioFile.parse(scenario.name(), ScenarioWriter.textWithSecrets(scenario), planted));
+        RunSummary result =
+                attribution.simulate(planted.parse(scenario.name(), ScenarioWriter.textWithSecrets(scenario)));
         assertThat(result.hasVerdict()).as(result.reason()).isTrue();
         return result;
     }

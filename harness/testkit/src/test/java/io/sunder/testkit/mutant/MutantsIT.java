@@ -9,7 +9,6 @@ import io.sunder.harness.report.RunReporter;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.defect.Attribution;
 import java.nio.file.Path;
@@ -38,8 +37,8 @@ class MutantsIT {
     @MethodSource("mutants")
     void itsScenarioShowsAViolationThatTheControlDoesNotHave(Mutant mutant) {
         List<String> defects = List.of(mutant.name());
-        Scenario written = ScenarioFile.parse(
-                        mutant.name(), mutant.scenarioText(), DefectCatalogue.plant(Overrides.NONE, defects))
+        Scenario written = DefectCatalogue.plant(Overrides.NONE, defects)
+                .parse(mutant.name(), mutant.scenarioText())
                 .document()
                 .adding("require", List.of("contract"))
                 .compile();

@@ -12,11 +12,13 @@ import io.sunder.harness.run.Adaptation;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.VacuousParts;
+import io.sunder.harness.scenario.FromFiles;
 import io.sunder.harness.scenario.MatrixCell;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.Printable;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -34,6 +36,16 @@ import picocli.CommandLine.Option;
 public final class RunOptions {
     @Mixin
     private TargetOptions target = new TargetOptions();
+
+    @Option(
+            names = FromFiles.OPTION,
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "Take the cluster, topics and client settings from your own files, as 'sunder assess' reads"
+                    + " them. The scenario's own keys win. Name the scenario before this option.")
+    private List<Path> from = new ArrayList<>();
+
+    private Optional<FromFiles> fromFiles = Optional.empty();
 
     @Option(
             names = "--adapt",
@@ -105,10 +117,16 @@ public final class RunOptions {
         return !nemesis.isEmpty() || nemesisInterval.isPresent();
     }
 
+    /** Makes the next scenario read the files of {@code --from} again. */
+    public void forgetFiles() {
+        fromFiles = Optional.empty();
+    }
+
     /** Returns what the options change in a scenario's YAML. */
     public Overrides overrides() {
         Requirements required = requirements.requirements();
-        Overrides all = target.overrides();
+        fromFiles = fromFiles.or(() -> from.isEmpty() ? Optional.empty() : Optional.of(new FromFiles(from)));
+        Overrides all = fromFiles.map(target.overrides()::from).orElseGet(target::overrides);
         if (!nemesis.isEmpty()) {
             all = all.nemesis(
                     "--nemesis", nemesis.stream().map(NemesisKind::label).toList());

@@ -7,6 +7,7 @@ import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.fault.Privilege.Kind;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.WorkloadProvider;
@@ -46,7 +47,7 @@ public final class Privileges {
     public static List<Privilege> ofFile(ScenarioDocument written, Scenario overridden) {
         try {
             return Stream.concat(
-                            of(written.compile()).stream().filter(one -> one.kind() != Kind.CHANGE),
+                            of(Overrides.NONE.compile(written)).stream().filter(one -> one.kind() != Kind.CHANGE),
                             ForeignChanges.of(overridden).stream())
                     .toList();
         } catch (ScenarioException e) {

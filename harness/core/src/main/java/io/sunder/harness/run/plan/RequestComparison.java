@@ -108,8 +108,10 @@ public final class RequestComparison {
                         "the release", "the image " + name + " has logged no version, so it may not run " + release));
     }
 
-    /** Returns a message for each written setting that has no effect, unless the scenario leaves it unchecked. */
+    /** Returns a message for each written setting that has no effect, unless the scenario leaves it unchecked.
+     * That includes what the scenario lacks or hides of the files that it was taken from. */
     public List<String> ignoredSettings() {
+        scenario.takenFrom().ifPresent(files -> ignored.addAll(files.untested()));
         UnknownSettings.in(scenario, cluster.target()).forEach(ignored::add);
         // The properties of an existing cluster are those of its clients.
         if (cluster.target().existingCluster().isEmpty()) {

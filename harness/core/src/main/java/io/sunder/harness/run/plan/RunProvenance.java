@@ -85,7 +85,13 @@ public final class RunProvenance {
                 scenario.requirements().words(),
                 ChangedSettings.of(settings, nodes.defaults(), nodes.configuration()),
                 !settings.runtime().hasRealNodes(),
-                untestedClients(settings).map(Warning::text).stream().toList());
+                Stream.concat(
+                                untestedClients(settings).stream(),
+                                scenario.takenFrom().stream()
+                                        .flatMap(files -> files.replaced().stream())
+                                        .map(Warning.Advice.METHOD::of))
+                        .map(Warning::text)
+                        .toList());
     }
 
     /**

@@ -4,15 +4,18 @@ import io.sunder.extension.assess.input.Configuration;
 import io.sunder.extension.assess.input.ConfigurationFiles;
 import io.sunder.extension.assess.input.Note;
 import io.sunder.harness.cli.setup.InitCommand;
+import io.sunder.harness.scenario.ConfigurationReader;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads a user's configuration for {@code sunder init --from}. The jar also adds {@link AssessCommand}. */
-public final class AssessExtension implements InitCommand.Importer {
+/** Reads a user's configuration for {@code from} and {@code --from}. The jar also adds {@link AssessCommand}. */
+public final class AssessExtension implements InitCommand.Importer, ConfigurationReader {
     /** The standard failure whose faults a new scenario gets. */
     private static final String FAILURE = "leader-crash";
 
@@ -25,12 +28,49 @@ public final class AssessExtension implements InitCommand.Importer {
     }
 
     @Override
+    public Imported read(List<Path> files, Optional<String> target) {
+        Configuration read = ConfigurationFiles.read(files, target);
+        Scenario scenario = read.with(file -> file.withTopics(byReplicas(read))).scenario();
+        List<Note> notes = new ArrayList<>(read.notes());
+        if (read.has(Configuration.Property.EPHEMERAL_BROKERS)) {
+            notes.add(new Note(
+                    Note.Kind.UNTESTED,
+                    "the brokers' ephemeral storage, since a scenario keeps the disk of a broker that fails; use"
+                            + " 'sunder assess', or persistent storage"));
+        }
+        if (scenario.cluster().controllers() < Settings.SOUND_COUNT) {
+            notes.add(new Note(
+                    Note.Kind.ASSUMED, "no controller loses its disk; with fewer than three, no quorum would be left"));
+        }
+        // The cluster may assign the replicas of a single topic, unless its brokers differ in the minimum ISR.
+        boolean placed = scenario.topics().size() > 1
+                || new Settings(scenario).ofNodes(Settings.MIN_ISR).size() > 1;
+        return new Imported(
+                placed ? Placement.assign(scenario, List.of()) : scenario,
+                read.otherTopics(),
+                Configuration.DECIDING,
+                read.origins(),
+                notes.stream()
+                        .filter(note -> note.criterion().isEmpty() && !note.ofOwnRuns())
+                        .map(note -> note.label() + ": " + note.text())
+                        .toList(),
+                notes.stream()
+                        .filter(note -> note.criterion().isPresent())
+                        .map(note -> "not tested: " + note.text())
+                        .toList());
+    }
+
+    private static List<TopicSpec> byReplicas(Configuration read) {
+        return read.scenario().topics().stream()
+                .sorted(Comparator.comparingInt(TopicSpec::replicationFactor))
+                .toList();
+    }
+
+    @Override
     public InitCommand.Draft scenario(String name, List<Path> files, Optional<String> target) {
         Configuration read = ConfigurationFiles.read(files, target);
         // All topics get the same leader, and the failure aims at the followers of the last.
-        List<TopicSpec> topics = read.scenario().topics().stream()
-                .sorted(Comparator.comparingInt(TopicSpec::replicationFactor))
-                .toList();
+        List<TopicSpec> topics = byReplicas(read);
         Failure failure = Failure.bundled().stream()
                 .filter(each -> each.name().equals(FAILURE))
                 .findFirst()

@@ -7,7 +7,6 @@ import io.sunder.extension.kafka.disk.DataLossFault.Scope;
 import io.sunder.extension.simulation.fault.PowerLossFault;
 import io.sunder.harness.broker.InheritedSetting;
 import io.sunder.harness.broker.Node;
-import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.PossibleEffects.Trait;
@@ -32,7 +31,6 @@ import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -222,15 +220,8 @@ final class FailureScenario {
     }
 
     private static Scenario separated(Scenario combined) {
-        Map<String, String> properties = new HashMap<>(combined.cluster().properties());
-        properties.remove(Topology.ROLES_PROPERTY);
-        combined.cluster()
-                .properties()
-                .forEach((key, value) -> IntStream.rangeClosed(
-                                1, combined.cluster().controllers())
-                        .filter(id -> key.endsWith("@" + id))
-                        .forEach(id -> properties.putIfAbsent(
-                                ClusterSpec.name(key) + "@" + (Node.FIRST_CONTROLLER + id - 1), value)));
+        ClusterSettings cluster = combined.cluster();
+        Map<String, String> properties = cluster.propertiesFor(cluster.brokers(), cluster.controllers(), true);
         return combined.inFull().with("properties", properties).compile();
     }
 

@@ -91,6 +91,7 @@ class AssessmentReportTest {
                 Set.of(Configuration.Property.DEFAULT_CLIENT),
                 Optional.empty(),
                 Map.of(),
+                List.of(),
                 List.of(new Note(Note.Kind.UNTESTED, "acks at app.yaml:3; add the producer's properties")));
 
         AssessmentReport report = report(guessed, Set.of(), run(TRIED, run, false));

@@ -32,6 +32,7 @@ final class Trials {
                 Set.of(properties),
                 Optional.empty(),
                 Map.of(),
+                List.of(),
                 List.of());
     }
 

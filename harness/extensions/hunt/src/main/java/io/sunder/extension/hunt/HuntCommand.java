@@ -21,7 +21,6 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.MatrixCell;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
@@ -171,7 +170,7 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
     /** Returns the user's scenario, or else a blank one, of which only the target and the properties are used. */
     private Scenario read() {
         if (scenario.isEmpty()) {
-            return ScenarioFile.parse(Hunt.NAME, HuntSettings.BLANK_SCENARIO, target.overrides());
+            return target.overrides().parse(Hunt.NAME, HuntSettings.BLANK_SCENARIO);
         }
         Scenario read =
                 trust.parse(MatrixCell.of(scenario.get(), ScenarioLibrary.resolve(scenario.get())), target.overrides());

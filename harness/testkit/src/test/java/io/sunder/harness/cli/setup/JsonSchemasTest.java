@@ -110,11 +110,11 @@ class JsonSchemasTest {
 
     @Test
     void whatSunderWritesIsValid() {
-        Scenario random = ScenarioFile.parse(
-                "x",
-                "{name: x, time-limit: 5m, workload: {name: application, command: a, reads: orders, writes: orders-out, guarantee: at-least-once}}",
-                Overrides.NONE.set(
-                        "the test", "nemesis", new NemesisSpec(NemesisKinds.ALL, Duration.ofSeconds(2)).yaml()));
+        Scenario random = Overrides.NONE
+                .set("the test", "nemesis", new NemesisSpec(NemesisKinds.ALL, Duration.ofSeconds(2)).yaml())
+                .parse(
+                        "x",
+                        "{name: x, time-limit: 5m, workload: {name: application, command: a, reads: orders, writes: orders-out, guarantee: at-least-once}}");
 
         assertThat(errors(SCENARIO, ScenarioWriter.text(random))).isEmpty();
         assertThat(errors(SCENARIO, ScenarioWriter.text(random.withRandomFaults(new SplittableRandom(1)))))

@@ -30,7 +30,7 @@ class UniqueNamesTest {
     }
 
     private static Scenario onExistingCluster(String source, String text) {
-        return ScenarioFile.parse(source, text, Overrides.NONE.target("--target", "bootstrap:127.0.0.1:1"));
+        return Overrides.NONE.target("--target", "bootstrap:127.0.0.1:1").parse(source, text);
     }
 
     private static Scenario named(String text) {

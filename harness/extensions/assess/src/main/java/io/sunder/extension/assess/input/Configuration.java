@@ -2,6 +2,7 @@ package io.sunder.extension.assess.input;
 
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioDocument;
+import io.sunder.harness.scenario.TopicSpec;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.function.UnaryOperator;
  *     places replicas by zone only if the brokers also have {@code broker.rack}
  * @param autoCommitting the settings of a consumer that commits automatically, which need not be that of the scenario
  * @param origins by the name of a setting, the first place that sets it, such as {@code producer.properties:4}
+ * @param otherTopics the topics that are replicated like one of the scenario
  * @param notes how the scenario differs from the files
  */
 public record Configuration(
@@ -25,10 +27,14 @@ public record Configuration(
         Set<Property> properties,
         Optional<Map<String, String>> autoCommitting,
         Map<String, String> origins,
+        List<TopicSpec> otherTopics,
         List<Note> notes) {
 
     /** The key in {@code origins} of the first replication factor below three, of a topic or of the nodes. */
     public static final String FEW_REPLICAS = "replication factor";
+
+    /** The settings that decide a guarantee. */
+    public static final Set<String> DECIDING = Set.copyOf(SettingFilter.DECIDING);
 
     /** A fact about the files that a scenario cannot express. */
     public enum Property {
@@ -46,6 +52,7 @@ public record Configuration(
         zones = Map.copyOf(zones);
         properties = Set.copyOf(properties);
         origins = Map.copyOf(origins);
+        otherTopics = List.copyOf(otherTopics);
         notes = List.copyOf(notes);
     }
 
@@ -56,18 +63,18 @@ public record Configuration(
     /** Returns a copy with an edit of its scenario, in which every value is written out. */
     public Configuration with(UnaryOperator<ScenarioDocument> edit) {
         Scenario changed = edit.apply(scenario.inFull()).compile();
-        return new Configuration(changed, zones, properties, autoCommitting, origins, notes);
+        return new Configuration(changed, zones, properties, autoCommitting, origins, otherTopics, notes);
     }
 
     /** Returns a copy whose nodes are in other zones. */
     public Configuration withZones(Map<Integer, String> changed) {
-        return new Configuration(scenario, changed, properties, autoCommitting, origins, notes);
+        return new Configuration(scenario, changed, properties, autoCommitting, origins, otherTopics, notes);
     }
 
     /** Returns a copy whose nodes keep their disks. */
     public Configuration withPersistentStorage() {
         Set<Property> others = new HashSet<>(properties);
         others.removeAll(Set.of(Property.EPHEMERAL_BROKERS, Property.EPHEMERAL_CONTROLLERS));
-        return new Configuration(scenario, zones, others, autoCommitting, origins, notes);
+        return new Configuration(scenario, zones, others, autoCommitting, origins, otherTopics, notes);
     }
 }

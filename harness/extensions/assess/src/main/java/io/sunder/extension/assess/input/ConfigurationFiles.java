@@ -7,11 +7,9 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.plan.Privileges;
-import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioDocument;
-import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioSecrets;
 import io.sunder.histories.history.FollowerLimit;
 import java.nio.file.Path;
@@ -118,9 +116,8 @@ public final class ConfigurationFiles {
             throw new ScenarioException(
                     file.toString(), "a scenario has 'brokers' and 'racks' in place of the options");
         }
-        Overrides overrides =
-                target.map(name -> Overrides.NONE.target("--target", name)).orElse(Overrides.NONE);
-        Scenario written = ScenarioFile.parse(file.toString(), text, overrides);
+        ScenarioDocument document = ScenarioDocument.parse(file.toString(), text);
+        Scenario written = target.map(document::withTarget).orElse(document).compile();
         ScenarioDocument kept =
                 written.inFull().with("time-limit", written.limits().time());
         for (String key : List.of("require", "contract", "nodes", "faults", "nemesis", "expect")) {
@@ -146,7 +143,7 @@ public final class ConfigurationFiles {
         Map<String, DeclaredSetting> ofNodes = declared(scenario.cluster().properties(), file);
         scenario.topics().forEach(topic -> ShortRetention.note(declared(topic.config(), file), ofNodes, notes));
         return new Configuration(
-                scenario, zonesOf(scenario, notes), Set.of(), Optional.empty(), Map.of(), notes.list());
+                scenario, zonesOf(scenario, notes), Set.of(), Optional.empty(), Map.of(), List.of(), notes.list());
     }
 
     private static Map<String, DeclaredSetting> declared(Map<String, String> values, Path file) {

@@ -52,6 +52,7 @@ final class DeploymentScenario {
     private final String source;
     private final Notes notes;
     private final Map<String, String> origins = new HashMap<>();
+    private final List<TopicSpec> otherTopics = new ArrayList<>();
     private final List<Node> brokers;
     private final List<Node> controllers;
 
@@ -105,6 +106,9 @@ final class DeploymentScenario {
                         .toList(),
                 topics);
         noteShortRetention();
+        deployment.versions.stream()
+                .filter(version -> target.isPresent() && !target.get().equals("kafka:" + version.value()))
+                .forEach(version -> origins.putIfAbsent("target", version.origin()));
         ScenarioDocument file = ScenarioDocument.parse("configuration", EMPTY)
                 .withTarget(target.orElseGet(() -> Releases.target(deployment.versions, notes)))
                 .withAll("features", features())
@@ -126,14 +130,17 @@ final class DeploymentScenario {
                         .flatMap(settings -> settings.keySet().stream())
                         .filter(name -> !SettingFilter.DECIDING.contains(name))
                         .toList());
-        notes.scaled("one partition and " + SENDS_PER_SECOND_AND_TOPIC
-                + " sends per second for each topic; one producer, one consumer, and one partition of offsets");
+        notes.ofOwnRuns(
+                Note.Kind.SCALED,
+                "one partition and " + SENDS_PER_SECOND_AND_TOPIC
+                        + " sends per second for each topic; one producer, one consumer, and one partition of offsets");
         return new Configuration(
                 checked.compile(),
                 zonesOf(nodes),
                 facts,
                 autoCommitting.map(DeclaredClient::values),
                 origins,
+                otherTopics,
                 notes.list());
     }
 
@@ -141,7 +148,9 @@ final class DeploymentScenario {
         Set<Property> facts = EnumSet.noneOf(Property.class);
         if (brokers.stream().anyMatch(Node::ephemeral)) {
             facts.add(Property.EPHEMERAL_BROKERS);
-            notes.assumed("with ephemeral storage, every broker loses its disk whenever it fails or is restarted");
+            notes.ofOwnRuns(
+                    Note.Kind.ASSUMED,
+                    "with ephemeral storage, every broker loses its disk whenever it fails or is restarted");
         }
         if (controllers.stream().anyMatch(node -> node.ephemeral() && !node.broker())) {
             if (controllers.size() < 3) {
@@ -165,7 +174,9 @@ final class DeploymentScenario {
                 .forEach(client ->
                         client.settings().forEach((name, value) -> origins.putIfAbsent(name, value.origin())));
         if (!ClientDefaults.autoCommits(consumer.values())) {
-            notes.assumed("the consumer waits for its coordinator after every few polls, as a synchronous commit does");
+            notes.ofOwnRuns(
+                    Note.Kind.ASSUMED,
+                    "the consumer waits for its coordinator after every few polls, as a synchronous commit does");
         }
         if (producer.settings().isEmpty()) {
             notes.assumed(
@@ -297,8 +308,10 @@ final class DeploymentScenario {
                 throw topic.name()
                         .error("the topic " + name + " is declared twice, with different settings; remove one");
             }
-            TopicSpec same = byKind.putIfAbsent(kind, new TopicSpec(name, 1, replicas, List.of(), config));
+            TopicSpec spec = new TopicSpec(name, 1, replicas, List.of(), config);
+            TopicSpec same = byKind.putIfAbsent(kind, spec);
             if (same != null && !same.name().equals(name)) {
+                otherTopics.add(spec);
                 notes.ignored(name, "topics that are replicated like " + same.name());
             }
         }

@@ -6,8 +6,12 @@ import io.sunder.histories.verdict.Printable;
 import java.util.Optional;
 import org.apache.commons.lang3.StringUtils;
 
-/** One way in which the tested cluster differs from the user's files. The text is one printable line. */
-public record Note(Kind kind, String text) {
+/**
+ * One way in which the tested cluster differs from the user's files. The text is one printable line.
+ *
+ * @param ofOwnRuns whether it describes the load or the faults of an assessment, and so not those of another scenario
+ */
+public record Note(Kind kind, String text, boolean ofOwnRuns) {
 
     /** What was done to the configuration. {@link Note#criterion} says for each kind whether it is only advice. */
     public enum Kind {
@@ -26,6 +30,10 @@ public record Note(Kind kind, String text) {
 
     public Note {
         text = Printable.line(text);
+    }
+
+    public Note(Kind kind, String text) {
+        this(kind, text, false);
     }
 
     /** Returns what the note contributes to the decision; empty if it is advice. */

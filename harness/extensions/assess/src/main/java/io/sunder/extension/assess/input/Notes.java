@@ -34,6 +34,10 @@ final class Notes {
         notes.add(new Note(Note.Kind.ASSUMED, text));
     }
 
+    void ofOwnRuns(Note.Kind kind, String text) {
+        notes.add(new Note(kind, text, true));
+    }
+
     void scaled(String text) {
         notes.add(new Note(Note.Kind.SCALED, text));
     }
