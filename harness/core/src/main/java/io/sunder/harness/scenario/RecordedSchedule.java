@@ -27,8 +27,6 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
     /** The key under which the names that a limit uses have the ids of their nodes. The concrete form reads it. */
     public static final String BOUND_NODES = "bound-nodes";
 
-    
-
     public RecordedSchedule {
         run = Map.copyOf(run);
     }

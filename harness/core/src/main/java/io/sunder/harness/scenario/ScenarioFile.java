@@ -175,8 +175,8 @@ public final class ScenarioFile {
         YamlValue steps = entries.get(RecordedSchedule.STEPS);
         if (steps != null) {
             entries.remove("time-limit");
-            entries.putAll(steps.entries("faults", "time-limit", "after-last-heal")
-                    .byKey());
+            entries.putAll(
+                    steps.entries("faults", "time-limit", "after-last-heal").byKey());
         }
         return new Entries(file.owner(), file.syntax(), entries);
     }

@@ -128,8 +128,8 @@ public final class Cleanup {
     }
 
     /**
-     * Like {@link #ofAnother}, but a request explains nothing. It deletes only from the log of its time, which may be the
-     * one that a later election has discarded.
+     * Like {@link #ofAnother}, but a request explains nothing. It deletes only from the log of its time, which may be
+     * the one that a later election has discarded.
      */
     public Ruling ofAnotherByPolicy(int row, Absence absence) {
         boolean onRequest = !requested
