@@ -29,9 +29,11 @@ class PartitionWitnessTest {
     private final LinkMesh mesh = LinkMesh.embedded();
     private final List<AutoCloseable> open = new ArrayList<>(List.of(mesh));
 
+    private ServerSocket server;
+
     @BeforeEach
     void addLinks() throws IOException {
-        ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         open.add(server);
         InetSocketAddress upstream = new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
         InetSocketAddress free = new InetSocketAddress(server.getInetAddress(), 0);
@@ -50,10 +52,11 @@ class PartitionWitnessTest {
     /** Injects a fault that stalls the link, and returns when the link holds a byte. */
     private Injection stall(String fault, String link) throws IOException {
         Injection aimed = FaultFixture.prepare(fixture.on(mesh), FaultFixture.read(fault, 1));
-        aimed.start();
         Socket socket = new Socket();
         open.add(socket);
         socket.connect(mesh.endpoint(LinkIds.parse(link)).listen());
+        open.add(server.accept());
+        aimed.start();
         socket.getOutputStream().write(1);
         await().until(() -> ((LinkInjection) aimed).hasAffectedTraffic());
         return aimed;
