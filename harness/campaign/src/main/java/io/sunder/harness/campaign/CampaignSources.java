@@ -157,7 +157,9 @@ final class CampaignSources {
         Validation.requireExtensions(settings.scenario());
         settings.requireKnownProperties();
         reference.ifPresent(other -> other.requireOtherThan(settings));
-        if (settings.runtime().runsInWorker() || settings.scenario().instances() > 0) {
+        if (settings.runtime().runsInWorker()
+                || settings.scenario().instances() > 0
+                || !settings.cluster().jars().isEmpty()) {
             Validation.require(settings);
         }
         distinct.add(cell, settings.scenario());

@@ -10,6 +10,7 @@ import io.sunder.harness.broker.Security;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.proxy.frame.NewerVersions;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  *     ends in {@code @2}
  * @param readyTimeout the maximum time for the cluster, or a restarted broker, to start serving requests
  * @param jvmOptions additional options for every node's JVM; they override the harness's options
+ * @param jars the user's plug-ins, for the end of every node's class path
  * @param faultSupport the preparations that the scheduled faults need
  * @param security the TLS and SASL of the brokers
  */
@@ -39,6 +41,7 @@ public record ClusterSpec(
         Map<String, String> properties,
         Duration readyTimeout,
         List<String> jvmOptions,
+        List<Path> jars,
         FaultSupport faultSupport,
         Security security) {
     /**
@@ -123,44 +126,62 @@ public record ClusterSpec(
         }
         properties = Map.copyOf(new TreeMap<>(properties));
         jvmOptions = List.copyOf(jvmOptions);
+        jars = List.copyOf(jars);
     }
 
     /** Returns the default specification: three brokers and one controller. */
     public static ClusterSpec of(Target target) {
         return new ClusterSpec(
-                target, 3, 1, Map.of(), Duration.ofSeconds(60), List.of(), FaultSupport.none(), Security.NONE);
+                target,
+                3,
+                1,
+                Map.of(),
+                Duration.ofSeconds(60),
+                List.of(),
+                List.of(),
+                FaultSupport.none(),
+                Security.NONE);
     }
 
     public ClusterSpec withBrokers(int count) {
         return new ClusterSpec(
-                target, count, controllers, properties, readyTimeout, jvmOptions, faultSupport, security);
+                target, count, controllers, properties, readyTimeout, jvmOptions, jars, faultSupport, security);
     }
 
     public ClusterSpec withControllers(int count) {
-        return new ClusterSpec(target, brokers, count, properties, readyTimeout, jvmOptions, faultSupport, security);
+        return new ClusterSpec(
+                target, brokers, count, properties, readyTimeout, jvmOptions, jars, faultSupport, security);
     }
 
     /** Returns a copy with all property overrides replaced. */
     public ClusterSpec withProperties(Map<String, String> overrides) {
         return new ClusterSpec(
-                target, brokers, controllers, overrides, readyTimeout, jvmOptions, faultSupport, security);
+                target, brokers, controllers, overrides, readyTimeout, jvmOptions, jars, faultSupport, security);
     }
 
     public ClusterSpec withReadyTimeout(Duration timeout) {
-        return new ClusterSpec(target, brokers, controllers, properties, timeout, jvmOptions, faultSupport, security);
+        return new ClusterSpec(
+                target, brokers, controllers, properties, timeout, jvmOptions, jars, faultSupport, security);
     }
 
     public ClusterSpec withJvmOptions(List<String> options) {
-        return new ClusterSpec(target, brokers, controllers, properties, readyTimeout, options, faultSupport, security);
+        return new ClusterSpec(
+                target, brokers, controllers, properties, readyTimeout, options, jars, faultSupport, security);
+    }
+
+    public ClusterSpec withJars(List<Path> plugins) {
+        return new ClusterSpec(
+                target, brokers, controllers, properties, readyTimeout, jvmOptions, plugins, faultSupport, security);
     }
 
     public ClusterSpec withFaultSupport(FaultSupport support) {
-        return new ClusterSpec(target, brokers, controllers, properties, readyTimeout, jvmOptions, support, security);
+        return new ClusterSpec(
+                target, brokers, controllers, properties, readyTimeout, jvmOptions, jars, support, security);
     }
 
     public ClusterSpec withSecurity(Security chosen) {
         return new ClusterSpec(
-                target, brokers, controllers, properties, readyTimeout, jvmOptions, faultSupport, chosen);
+                target, brokers, controllers, properties, readyTimeout, jvmOptions, jars, faultSupport, chosen);
     }
 
     /** Returns the arguments of {@code kafka-storage format} for a node that runs one of the {@link #targets}. */

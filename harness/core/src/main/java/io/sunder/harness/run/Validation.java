@@ -30,8 +30,11 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.IoReason;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +45,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 
 /** Refuses a scenario that cannot run, before anything is started. */
@@ -66,6 +70,7 @@ public final class Validation {
         ClusterRuntime runtime = settings.runtime();
         requireExtensions(scenario);
         runtime.requireFits(settings.engine());
+        scenario.cluster().jvm().jars().forEach(jar -> requireJar(scenario, jar));
         settings.requireKnownProperties();
         if (runtime instanceof WorkerRuntime worker) {
             worker.requireSupported(settings);
@@ -81,6 +86,15 @@ public final class Validation {
                                 + DurationText.format(settings.readyTimeout())
                                 + " in which the cluster must become ready; shorten it, or raise --ready-timeout");
             }
+        }
+    }
+
+    /** A JVM silently skips an entry of its class path that it cannot open. */
+    private static void requireJar(Scenario scenario, Path jar) {
+        try {
+            new ZipFile(jar.toFile()).close();
+        } catch (IOException e) {
+            throw new ScenarioException(scenario.name(), "the jar " + jar + " cannot be read: " + IoReason.of(e));
         }
     }
 

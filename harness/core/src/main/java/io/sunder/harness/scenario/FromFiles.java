@@ -26,7 +26,7 @@ public final class FromFiles {
     static FromFiles of(YamlValue from) {
         Path here = Path.of("").toAbsolutePath();
         return new FromFiles(ScenarioSyntax.FROM.syntax().require(from).oneOrList().stream()
-                .map(file -> (file.isWritten() ? file.directory() : here).resolve(file.text()))
+                .map(YamlValue::file)
                 .map(file -> file.startsWith(here) ? here.relativize(file) : file)
                 .toList());
     }

@@ -126,7 +126,7 @@ public final class ScenarioSyntax {
                     "Feature levels of Kafka, as in {transaction.version: 1}."),
             key("security", SECURITY, "TLS and SASL, with a generated certificate and passwords.")
                     .withSynonyms("tls", "ssl", "sasl"),
-            key("jvm", NodeJvm.SYNTAX, "The heap and the options of the nodes' JVMs.")
+            key("jvm", NodeJvm.SYNTAX, "The heap, the options and further jars of the nodes' JVMs.")
                     .withSynonyms("heap", "jvm-options"),
             key("images", IMAGES, "The images for --runtime docker."),
             key(

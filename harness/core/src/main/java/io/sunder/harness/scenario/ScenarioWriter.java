@@ -7,6 +7,7 @@ import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.scenario.Scenario.Limits;
 import io.sunder.histories.history.FollowerLimit;
 import io.sunder.histories.history.Percentile;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +56,11 @@ public final class ScenarioWriter {
 
     /** Returns the scenario's document with the values that it took from its place, so that any file can hold it. */
     public static ScenarioDocument portable(Scenario scenario) {
-        ScenarioDocument named = scenario.document().with("name", scenario.name());
+        List<String> jars =
+                scenario.cluster().jvm().jars().stream().map(Path::toString).toList();
+        ScenarioDocument own =
+                jars.isEmpty() ? scenario.document() : scenario.document().with("jvm.jars", jars);
+        ScenarioDocument named = own.with("name", scenario.name());
         ScenarioDocument placed = scenario.workload()
                 .application()
                 .map(application -> named.with("workload.directory", application.directory()))
@@ -73,8 +78,8 @@ public final class ScenarioWriter {
 
     /**
      * Returns what a scenario tests, including its secrets, by paths such as {@code workload.rate}. A value that is not
-     * a scalar is JSON. Omits the description, the seed and the target, and also the directory of an application, which
-     * may differ between machines.
+     * a scalar is JSON. Omits the description, the seed and the target, and also the directories of an application and
+     * of jars, which may differ between machines.
      */
     public static Map<String, String> settings(Scenario scenario) {
         Map<String, Object> entries = entries(scenario);
@@ -95,6 +100,8 @@ public final class ScenarioWriter {
                 .application()
                 .map(application -> application.directory().toString())
                 .ifPresent(directory -> settings.replaceAll((path, value) -> value.replace(directory, "")));
+        settings.computeIfPresent(
+                "jvm.jars", (_, jars) -> jars.replace(Path.of("").toAbsolutePath() + "/", ""));
         return settings;
     }
 

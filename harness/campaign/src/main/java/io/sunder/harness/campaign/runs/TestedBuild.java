@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The programs on which a result depends: the target, the versions that its nodes switch to, the client,
+ * The programs on which a result depends: the target, the versions that its nodes switch to, their plug-ins, the client,
  * the application, and Sunder.
  * Saved results count only while the checksum stays the same.
  *
@@ -41,7 +41,8 @@ public record TestedBuild(String checksum, List<String> unidentified) {
         Stream<Target> upgrades = scenario.faultSupport().additionalTargets().stream();
         TestedBuild cluster = of(
                 Stream.concat(Stream.of(scenario.target()), upgrades).toList(),
-                scenario.workload().get(Workload.CLIENT));
+                scenario.workload().get(Workload.CLIENT),
+                scenario.cluster().jvm().jars());
         return scenario.workload().application().map(cluster::with).orElse(cluster);
     }
 
@@ -58,10 +59,10 @@ public record TestedBuild(String checksum, List<String> unidentified) {
 
     /** Returns the build of a target that is tested with the built-in client. */
     public static TestedBuild of(Target target) {
-        return of(List.of(target), Workload.CLIENT.defaultValue());
+        return of(List.of(target), Workload.CLIENT.defaultValue(), List.of());
     }
 
-    private static TestedBuild of(List<Target> targets, String client) {
+    private static TestedBuild of(List<Target> targets, String client, List<Path> jars) {
         List<String> parts = new ArrayList<>(List.of(SUNDER));
         List<String> unidentified = new ArrayList<>();
         for (Target target : targets) {
@@ -70,6 +71,7 @@ public record TestedBuild(String checksum, List<String> unidentified) {
                 unidentified.add("the target " + target);
             }
         }
+        jars.stream().filter(Files::isRegularFile).forEach(jar -> parts.add(ProgramFiles.checksum(List.of(jar))));
         if (!IDENTIFIED_CLIENT.matcher(client).matches()) {
             parts.add(ProgramFiles.checksum(ProgramFiles.namedIn(List.of(client))));
             unidentified.add("the client program");

@@ -146,6 +146,13 @@ public final class YamlValue {
                 .normalize();
     }
 
+    /** Returns this value as an absolute path. It is relative to the {@link #directory}, unless an option has set it. */
+    public Path file() {
+        return (isWritten() ? directory() : Path.of("").toAbsolutePath())
+                .resolve(text())
+                .normalize();
+    }
+
     /** Returns the file and the line, such as {@code kafka.yaml:12}. */
     public String location() {
         return source

@@ -74,6 +74,7 @@ public final class Privileges {
         new TreeMap<>(scenario.cluster().images()).values().forEach(this::addImage);
         addSettings("properties", scenario.cluster().properties());
         scenario.cluster().jvm().options().forEach(option -> add(Kind.PROGRAM, "jvm, options", option));
+        scenario.cluster().jvm().jars().forEach(jar -> add(Kind.PROGRAM, "jvm, jars", jar.toString()));
         scenario.topics().forEach(topic -> addSettings("topic " + topic.name(), topic.config()));
         String client = scenario.workload().get(Workload.CLIENT);
         if (ClientChoice.isCommand(client)) {

@@ -150,6 +150,7 @@ public record RunSettings(
                 .withReadyTimeout(readyTimeout)
                 .withJvmOptions(Stream.concat(new JvmSizing(scenario).nodeOptions().stream(), jvmOptions.stream())
                         .toList())
+                .withJars(scenario.cluster().jvm().jars())
                 .withFaultSupport(scenario.faultSupport());
     }
 

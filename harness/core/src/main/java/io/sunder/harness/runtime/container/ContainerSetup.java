@@ -42,7 +42,7 @@ final class ContainerSetup {
     private static final String LAUNCHER = "launcher.jar";
 
     /** The jar of the remote store. The JVM ignores this entry of the class path if the file does not exist. */
-    private static final String PLUGIN = "plugin.jar";
+    private static final String PLUGINS = "plugins";
 
     private static final String SCRIPT = "start.sh";
 
@@ -97,7 +97,7 @@ final class ContainerSetup {
 
     private void writeFiles(NodeFiles files) {
         Map<String, String> texts = new TreeMap<>(recipe.map(NodeRecipe::files).orElse(Map.of()));
-        Map<String, byte[]> contents = new TreeMap<>(Map.of("data/", new byte[0]));
+        Map<String, byte[]> contents = new TreeMap<>(Map.of("data/", new byte[0], PLUGINS + "/", new byte[0]));
         spec.target().jvm().ifPresent(target -> {
             boolean adjustableClock = spec.faultSupport().adjustableClocks();
             NodeLayout layout = addresses.layout(node, DATA);
@@ -152,7 +152,7 @@ final class ContainerSetup {
         return """
                 #!/bin/sh
                 [ -e %1$s ] && shared=-XX:SharedArchiveFile=%1$s
-                exec java $shared %2$s -cp %3$s%4$s/%5$s:%4$s/%7$s %6$s
+                exec java $shared %2$s -cp %3$s%4$s/%5$s:'%4$s/%7$s/*' %6$s
                 """.formatted(
                         ImageBuilder.CLASS_DATA,
                         ShellContainer.quoted(options),
@@ -160,7 +160,7 @@ final class ContainerSetup {
                         HOME,
                         LAUNCHER,
                         ShellContainer.quoted(arguments),
-                        PLUGIN);
+                        PLUGINS);
     }
 
     /** Returns whether the container mounts the volume that the brokers of a run share. */
@@ -171,8 +171,12 @@ final class ContainerSetup {
     /** Copies the jars that the image of a target lacks into the container. */
     void install(Target program) {
         program.jvm().ifPresent(jvm -> {
-            RemoteStore.jars(spec, jvm, CacheDirectory.find(), ClusterProgress.silent())
-                    .forEach(jar -> container.files().putPrograms(HOME, Map.of(PLUGIN, jar)));
+            List<Path> plugins =
+                    new ArrayList<>(RemoteStore.jars(spec, jvm, CacheDirectory.find(), ClusterProgress.silent()));
+            plugins.addAll(spec.jars());
+            for (int i = 0; i < plugins.size(); i++) {
+                container.files().putPrograms(HOME + "/" + PLUGINS, Map.of(i + ".jar", plugins.get(i)));
+            }
             if (!images.nodeJars().isEmpty()) {
                 Map<String, Path> jars = images.nodeJars().stream()
                         .collect(Collectors.toMap(jar -> jar.getFileName().toString(), jar -> jar));

@@ -68,7 +68,8 @@ public final class ProcessCluster extends BrokerCluster {
         for (Target target : spec.targets()) {
             target.jvm()
                     .ifPresent(jvm -> programs.add(NodeProgram.prepare(jvm, spec.jvmOptions(), cache, progress)
-                            .appending(RemoteStore.jars(spec, jvm, cache, progress))));
+                            .appending(RemoteStore.jars(spec, jvm, cache, progress))
+                            .appending(spec.jars())));
         }
         AddressClaim claim = AddressClaim.acquire(cache.resolve("clusters"), spec.topology(), progress);
         Map<Node, MountedDisk> disks = new HashMap<>();

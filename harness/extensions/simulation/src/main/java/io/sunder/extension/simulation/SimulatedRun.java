@@ -95,16 +95,22 @@ final class SimulatedRun {
         ClusterSpec cluster = run.settings().cluster();
         for (Target target : cluster.targets()) {
             NodeClassPath classPath = installation.classPath(target.jvm().orElseThrow(), console::progress);
-            classPaths.put(target.toString(), classPath.jars());
+            // The user's jars get a class loader of their own, since another scenario may have other versions of them.
+            List<String> ofNodes = Stream.concat(
+                            classPath.jars().stream(), installation.plugins(cluster.jars()).stream())
+                    .toList();
+            classPaths.put(target.toString(), ofNodes);
             builds.put(target.toString(), classPath.build());
             List<Path> jars =
                     RemoteStore.jars(cluster, target.jvm().orElseThrow(), CacheDirectory.find(), console::progress);
             List<String> rewritten = installation.plugins(jars);
             plugins.put(target.toString(), rewritten);
             inputs.addAll(classPath.originals());
-            Stream.concat(classPath.jars().stream(), rewritten.stream())
-                    .map(Path::of)
-                    .forEach(inputs::add);
+            Stream.concat(ofNodes.stream(), rewritten.stream()).map(Path::of).forEach(inputs::add);
+        }
+        if (!cluster.jars().isEmpty()) {
+            builds.put("jars", ProgramFiles.checksum(cluster.jars()));
+            inputs.addAll(cluster.jars());
         }
         List<Path> library =
                 ClientChoice.isLibrary(run.scenario()) ? ClientChoice.jars(run.scenario(), console) : List.of();

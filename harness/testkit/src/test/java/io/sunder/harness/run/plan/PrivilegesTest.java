@@ -46,6 +46,7 @@ class PrivilegesTest {
             IMAGE   | workload: {name: application, image: evil, reads: a, writes: b, guarantee: exactly-once}
             SETTING | workload: {name: application, command: ls, env: {LD_PRELOAD: evil}, reads: a, writes: b, guarantee: exactly-once}
             PROGRAM | target: evil.yaml
+            PROGRAM | jvm: {jars: [evil.jar]}
             PROGRAM | target: kafka-home:evil
             IMAGE   | images: {kafka: evil}
             IMAGE   | run: {toxiproxy-image: evil}

@@ -74,7 +74,7 @@ public final class WorkerInstallation {
     private final List<Path> harnessFiles;
     private final String harnessBuild;
     private final Map<Target, NodeClassPath> targets = new HashMap<>();
-    private final Map<Path, String> plugins = new HashMap<>();
+
     private final Map<List<Path>, List<String>> clients = new HashMap<>();
     private ClusterProgress progress;
 
@@ -205,9 +205,7 @@ public final class WorkerInstallation {
 
     /** Returns the rewritten jars of a target's plug-ins. Their code is not preempted. */
     public synchronized List<String> plugins(List<Path> jars) {
-        return jars.stream()
-                .map(jar -> plugins.computeIfAbsent(jar, this::rewrittenPlugin))
-                .toList();
+        return jars.stream().map(this::rewrittenPlugin).toList();
     }
 
     private String rewrittenPlugin(Path jar) {
