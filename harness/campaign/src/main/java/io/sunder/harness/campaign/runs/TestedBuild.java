@@ -16,9 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The programs on which a result depends: the target, the versions that its nodes switch to, their plug-ins, the client,
- * the application, and Sunder.
- * Saved results count only while the checksum stays the same.
+ * The programs on which a result depends: the target, the versions that its nodes switch to, their plug-ins, the
+ * client, the application, and Sunder. Saved results count only while the checksum stays the same.
  *
  * @param checksum a checksum of the programs' files, as far as they are known
  * @param unidentified the programs that can change although the checksum does not, such as a script that starts others

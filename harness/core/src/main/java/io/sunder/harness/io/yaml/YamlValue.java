@@ -146,7 +146,7 @@ public final class YamlValue {
                 .normalize();
     }
 
-    /** Returns this value as an absolute path. It is relative to the {@link #directory}, unless an option has set it. */
+    /** Returns this value as an absolute path. It is relative to the {@link #directory}, unless an option set it. */
     public Path file() {
         return (isWritten() ? directory() : Path.of("").toAbsolutePath())
                 .resolve(text())
