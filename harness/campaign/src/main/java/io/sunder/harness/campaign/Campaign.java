@@ -11,6 +11,7 @@ import io.sunder.harness.campaign.runs.RunSource;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.suite.SuiteWork;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.CampaignTrend;
@@ -73,6 +74,7 @@ public final class Campaign {
     private Supplier<List<String>> skipped = List::of;
     private Consumer<ClusterRuntime> preparation = runtime -> {};
     private Optional<FailedRuns> failed = Optional.empty();
+    private List<SuiteWork> suites = List.of();
     private Function<String, List<MatrixCell>> reader =
             source -> Matrix.cells(source, ScenarioLibrary.resolve(source), List.of());
     private RunConfigurer configurer = (cell, store) -> new RunSettings(
@@ -172,6 +174,12 @@ public final class Campaign {
         return this;
     }
 
+    /** Declares the suites whose {@linkplain SuiteWork#source sources} the {@linkplain #readWith reader} knows. */
+    public Campaign suites(List<SuiteWork> suites) {
+        this.suites = suites;
+        return this;
+    }
+
     /** Changes how scenarios are run. */
     public Campaign configure(RunConfigurer configurer) {
         this.configurer = configurer;
@@ -204,7 +212,14 @@ public final class Campaign {
         String seedText = seeds.map(Seeds::text).orElseGet(() -> listSeeds(entries));
         List<String> untested = new ArrayList<>(skipped.get());
         failed.ifPresent(earlier -> untested.addAll(earlier.leftOut(entries)));
-        CampaignPlan all = new CampaignPlan(entries, seedText, scenarios.identities(), untested, scenarios.cells());
+        suites.stream().flatMap(suite -> suite.untested().stream()).distinct().forEach(untested::add);
+        CampaignPlan all = new CampaignPlan(
+                entries,
+                seedText,
+                scenarios.identities(),
+                untested,
+                scenarios.cells(),
+                suites.stream().map(SuiteWork::scope).toList());
         CampaignPlan plan = all.withEntries(shard.of(all.entries()));
         if (plan.entries().isEmpty()) {
             throw new UsageException("shard " + shard + " has no runs; use fewer shards or more seeds");

@@ -6,6 +6,7 @@ import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.suite.SuiteWork;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
@@ -115,6 +116,7 @@ final class CampaignRun {
     CampaignRun(
             CommandSpec command,
             List<String> sources,
+            List<SuiteWork> suites,
             Function<String, List<MatrixCell>> reader,
             RunOptions options,
             Options own,
@@ -133,6 +135,7 @@ final class CampaignRun {
                 .fresh(own.fresh.enabled)
                 .keep(own.keepAll, UsageException.requireAtLeast(0, "--keep-nodes", own.runsWithNodes))
                 .readWith(reader)
+                .suites(suites)
                 .configure(this::settings)
                 .skipping(options::skipped);
         own.seeds.ifPresent(campaign::seeds);

@@ -2,6 +2,7 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.campaign.DistinctScenarios;
 import io.sunder.harness.campaign.ScenarioDirectory;
+import io.sunder.harness.campaign.suite.SuiteWork;
 import io.sunder.harness.cli.option.DebugOptions;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.RunOptions;
@@ -51,7 +52,12 @@ final class DryRun {
     }
 
     /** Like {@link #check(List)}, and then counts the runs of a campaign whose scenarios are all valid. */
-    int check(List<String> sources, CampaignRun campaign) {
+    int check(List<String> sources, List<SuiteWork> suites, CampaignRun campaign) {
+        for (SuiteWork suite : suites) {
+            suite.scope().notes().forEach(note -> System.out.println(Printable.line(note)));
+            suite.untested().forEach(reason -> System.err.println(Printable.line("sunder: " + reason)));
+            exitCode = suite.untested().isEmpty() ? exitCode : ExitCode.UNKNOWN;
+        }
         if (check(sources) != ExitCode.USAGE) {
             System.out.println(campaign.describeRuns(valid));
         }

@@ -2,6 +2,8 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.campaign.ScenarioDirectory;
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.suite.Suite;
+import io.sunder.harness.campaign.suite.SuiteWork;
 import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs scenarios on a cluster and checks their histories.",
             "Starts the cluster, injects faults while clients write and read, and prints the verdict.",
-            "Several scenarios, a directory, a matrix or --seeds make a campaign, which shrinks new findings and ends with a table.",
+            "Several scenarios, a directory, a matrix, a suite or --seeds make a campaign, which shrinks new findings and ends with a table.",
             ""
         },
         footer = {
@@ -43,6 +45,7 @@ import picocli.CommandLine.Spec;
             "  sunder run my.yaml --runtime simulation --watch",
             "  sunder run defect-kip-101 --defect KIP-101",
             "  sunder run my.yaml --vary target=kafka:3.9.1,kafka:4.4.0 --vary workload.producer.acks=1,all",
+            "  sunder run --suite standard --from server.properties producer.properties",
             "  sunder run scenarios/ --from server.properties producer.properties",
             "  sunder run scenarios/ --dry-run",
             "  sunder run scenarios/ --seeds 1..50 --budget 2h --folder tonight",
@@ -65,6 +68,14 @@ final class RunCommand implements Callable<Integer> {
             description = "Scenario files, directories of them, or names from the library (default: " + DEFAULT_SCENARIO
                     + "). A directory includes its subdirectories.")
     private List<String> sources = new ArrayList<>();
+
+    @Option(
+            names = Suite.OPTION,
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "Also run these suites of 'sunder list suites' with the settings of --from, or else with sound ones; separated by commas.")
+    private List<String> suiteNames = new ArrayList<>();
 
     @Mixin
     private RunOptions options = new RunOptions();
@@ -113,6 +124,7 @@ final class RunCommand implements Callable<Integer> {
 
     private boolean isCampaign() {
         return campaign.seeds.isPresent()
+                || !suiteNames.isEmpty()
                 || campaign.failedIn.isPresent()
                 || sources.size() > 1
                 || sources.stream()
@@ -129,8 +141,11 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private List<MatrixCell> read(String source) {
-        List<MatrixAxis> axes = varied.stream().map(MatrixAxis::parse).toList();
-        return Matrix.cells(source, ScenarioLibrary.resolve(source), axes);
+        return Matrix.cells(source, ScenarioLibrary.resolve(source), axes());
+    }
+
+    private List<MatrixAxis> axes() {
+        return varied.stream().map(MatrixAxis::parse).toList();
     }
 
     private int runOnce(Baseline known) throws InterruptedException {
@@ -149,14 +164,26 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private int runCampaign(Baseline known) throws InterruptedException {
-        single.refuseIn(command, "give one scenario, without --seeds or a matrix");
+        single.refuseIn(command, "give one scenario, without --seeds, a suite or a matrix");
         // A script whose list of scenarios is empty must not pass by testing the default one.
-        if (sources.isEmpty()) {
+        if (sources.isEmpty() && suiteNames.isEmpty()) {
             String option =
                     campaign.seeds.isPresent() ? "--seeds" : varied.isEmpty() ? "--failed-in" : MatrixAxis.OPTION;
             throw new UsageException(option + " needs a scenario, as in 'sunder run quickstart --seeds 1..3'");
         }
-        CampaignRun run = new CampaignRun(command, sources, this::cells, options, campaign, known);
-        return dryRun ? new DryRun(this::cells, options, single.debug).check(sources, run) : run.run(verbosity);
+        List<SuiteWork> suites = suiteNames.stream().distinct().map(this::suite).toList();
+        suites.forEach(suite -> cellsBySource.put(suite.source(), suite.cells()));
+        List<String> all = Stream.concat(suites.stream().map(SuiteWork::source), sources.stream())
+                .toList();
+        CampaignRun run = new CampaignRun(command, all, suites, this::cells, options, campaign, known);
+        return dryRun ? new DryRun(this::cells, options, single.debug).check(all, suites, run) : run.run(verbosity);
+    }
+
+    private SuiteWork suite(String name) {
+        if (options.hasNemesis()) {
+            throw new UsageException(
+                    "--nemesis cannot be combined with " + Suite.OPTION + ", which has its own faults");
+        }
+        return SuiteWork.of(Suite.named(name), options.files(), axes(), options.overrides());
     }
 }

@@ -154,8 +154,10 @@ public final class Overrides {
         }
     }
 
+    /** A generated document has all its settings already, as those of a suite have from the same files. */
     private ScenarioDocument withFiles(ScenarioDocument edited) {
-        return from.or(() -> edited.at(FromFiles.KEY).map(FromFiles::of))
+        return from.filter(_ -> !edited.isGenerated())
+                .or(() -> edited.at(FromFiles.KEY).map(FromFiles::of))
                 .map(files -> ConfigurationMerge.of(edited, files, path -> variedBy(edited, path)))
                 .orElse(edited);
     }

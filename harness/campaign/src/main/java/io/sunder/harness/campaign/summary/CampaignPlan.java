@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.suite.SuiteScope;
 import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.scenario.MatrixCell.Coordinates;
 import java.util.Collections;
@@ -29,20 +30,22 @@ public record CampaignPlan(
         String seeds,
         Map<String, JobIdentity> identities,
         List<String> skipped,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Coordinates> cells) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Coordinates> cells,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<SuiteScope> suites) {
     public CampaignPlan {
         entries = List.copyOf(entries);
         skipped = List.copyOf(skipped);
+        suites = List.copyOf(suites);
         cells = Collections.unmodifiableMap(new LinkedHashMap<>(cells));
     }
 
     /** Creates a plan that skips nothing, and varies nothing. */
     public CampaignPlan(List<RunKey> entries, String seeds, Map<String, JobIdentity> identities) {
-        this(entries, seeds, identities, List.of(), Map.of());
+        this(entries, seeds, identities, List.of(), Map.of(), List.of());
     }
 
     public CampaignPlan withEntries(List<RunKey> entries) {
-        return new CampaignPlan(entries, seeds, identities, skipped, cells);
+        return new CampaignPlan(entries, seeds, identities, skipped, cells, suites);
     }
 
     /** Returns the entries that have no result in the list. */

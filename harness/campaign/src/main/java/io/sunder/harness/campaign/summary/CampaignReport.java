@@ -5,6 +5,7 @@ import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.suite.SuiteScope;
 import io.sunder.harness.decision.Criterion;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Result;
@@ -69,7 +70,12 @@ public record CampaignReport(
                 given.withEntries(Stream.concat(given.entries().stream(), added).toList());
         List<RunSummary> results = file.latest(plan.entries());
         return of(plan, results, results.stream().collect(Collectors.toMap(RunSummary::key, runs::files)))
-                .withRemarks(notShown(file.latest(), Set.copyOf(plan.entries())));
+                .withRemarks(Stream.concat(
+                                plan.suites().stream()
+                                        .flatMap(suite -> suite.notes().stream())
+                                        .distinct(),
+                                notShown(file.latest(), Set.copyOf(plan.entries())).stream())
+                        .toList());
     }
 
     /** Returns a report that has only these results and their files. */
@@ -101,7 +107,14 @@ public record CampaignReport(
             criteria.add(new Criterion.Untested(
                     (planned - results.size()) + " of " + Plurals.counted(planned, "run") + " did not take place"));
         }
-        return Decision.of(criteria);
+        Decision decision = Decision.of(criteria);
+        return plan.suites().stream().allMatch(SuiteScope::ofUsersFiles)
+                ? decision
+                : new Decision(
+                        decision.result(),
+                        decision.label(),
+                        decision.sentence() + "; your settings were not tested (no --from)",
+                        decision.damaged());
     }
 
     /**

@@ -90,7 +90,8 @@ class ResultTableTest {
     }
 
     private CampaignReport report() {
-        return CampaignReport.of(new CampaignPlan(planned, "", Map.of(), List.of(), cells), results, Map.of());
+        return CampaignReport.of(
+                new CampaignPlan(planned, "", Map.of(), List.of(), cells, List.of()), results, Map.of());
     }
 
     @Test

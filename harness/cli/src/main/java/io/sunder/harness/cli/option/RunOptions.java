@@ -117,6 +117,11 @@ public final class RunOptions {
         return !nemesis.isEmpty() || nemesisInterval.isPresent();
     }
 
+    /** Returns the files of {@code --from}. */
+    public List<Path> files() {
+        return List.copyOf(from);
+    }
+
     /** Makes the next scenario read the files of {@code --from} again. */
     public void forgetFiles() {
         fromFiles = Optional.empty();

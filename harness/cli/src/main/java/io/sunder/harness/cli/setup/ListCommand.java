@@ -2,6 +2,7 @@ package io.sunder.harness.cli.setup;
 
 import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.campaign.suite.Suite;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.nemesis.FaultKinds;
@@ -34,6 +35,7 @@ public final class ListCommand implements Runnable {
     enum Subject {
         SCENARIOS,
         MATRICES,
+        SUITES,
         FAULTS,
         NEMESES,
         WORKLOADS,
@@ -69,7 +71,7 @@ public final class ListCommand implements Runnable {
             paramLabel = "SUBJECT",
             arity = "0..*",
             description =
-                    "scenarios, matrices, faults, nemeses, workloads, anomalies, targets or defects (default: every subject).")
+                    "scenarios, matrices, suites, faults, nemeses, workloads, anomalies, targets or defects (default: every subject).")
     private List<String> subjectNames = new ArrayList<>();
 
     @Override
@@ -128,6 +130,7 @@ public final class ListCommand implements Runnable {
                         .filter(name -> all || FIRST_SCENARIOS.contains(name))
                         .forEach(name -> lines.put(name, describeScenario(name)));
             case MATRICES -> ScenarioLibrary.matrices().forEach(name -> lines.put(name, describeMatrix(name)));
+            case SUITES -> Suite.all().forEach(suite -> lines.put(suite.name(), suite.description()));
             case FAULTS -> {
                 FaultKinds.ALL.forEach(kind -> lines.put(kind.name(), kind.description()));
                 lines.put("(targets)", Selector.FORMS);

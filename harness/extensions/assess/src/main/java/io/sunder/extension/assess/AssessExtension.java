@@ -3,6 +3,7 @@ package io.sunder.extension.assess;
 import io.sunder.extension.assess.input.Configuration;
 import io.sunder.extension.assess.input.ConfigurationFiles;
 import io.sunder.extension.assess.input.Note;
+import io.sunder.harness.campaign.suite.Suite;
 import io.sunder.harness.cli.setup.InitCommand;
 import io.sunder.harness.scenario.ConfigurationReader;
 import io.sunder.harness.scenario.Scenario;
@@ -14,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads a user's configuration for {@code from} and {@code --from}. The jar also adds {@link AssessCommand}. */
-public final class AssessExtension implements InitCommand.Importer, ConfigurationReader {
+/** Reads a user's configuration for {@code from}, and has the suites. The jar also adds {@link AssessCommand}. */
+public final class AssessExtension implements InitCommand.Importer, ConfigurationReader, Suite.Provider {
     /** The standard failure whose faults a new scenario gets. */
     private static final String FAILURE = "leader-crash";
 
@@ -25,6 +26,11 @@ public final class AssessExtension implements InitCommand.Importer, Configuratio
     @Override
     public String name() {
         return "assess";
+    }
+
+    @Override
+    public List<Suite> suites() {
+        return List.of(new StandardSuite());
     }
 
     @Override
@@ -71,10 +77,7 @@ public final class AssessExtension implements InitCommand.Importer, Configuratio
         Configuration read = ConfigurationFiles.read(files, target);
         // All topics get the same leader, and the failure aims at the followers of the last.
         List<TopicSpec> topics = byReplicas(read);
-        Failure failure = Failure.bundled().stream()
-                .filter(each -> each.name().equals(FAILURE))
-                .findFirst()
-                .orElseThrow();
+        Failure failure = Failure.named(FAILURE);
         FailureScenario crash = new FailureScenario(
                 new Trial(failure, read.with(file -> file.withTopics(topics)), false, Optional.empty()), false);
         StringBuilder text = new StringBuilder();

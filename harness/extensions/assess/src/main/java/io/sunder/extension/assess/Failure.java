@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  * A failure that is tried on a configuration. It is written as an ordinary scenario, of which the faults and the time
  * limits count. {@link FailureScenario} moves them to the user's cluster.
  *
+ * <p>A bundled failure may have steps. If a wait has a {@code within}, a suite waits for its condition, and an
+ * assessment for that time: it measures outages, also of clusters that never reach the condition.
+ *
  * @param standard whether it is bundled with Sunder, and so written for Kafka's default timeouts
  */
 public record Failure(Scenario written, boolean standard) {
@@ -76,9 +79,12 @@ public record Failure(Scenario written, boolean standard) {
 
     /** Returns the failures that are bundled with Sunder, those of a single node or disk first. */
     public static List<Failure> bundled() {
-        return STANDARD.stream()
-                .map(name -> new Failure(ScenarioFile.parse(name, resource(name)), true))
-                .toList();
+        return STANDARD.stream().map(Failure::named).toList();
+    }
+
+    /** Returns a failure of the catalogue. That has those of an assessment, and the others of {@link StandardSuite}. */
+    static Failure named(String name) {
+        return new Failure(ScenarioFile.parse(name, resource(name)), true);
     }
 
     private static String resource(String name) {

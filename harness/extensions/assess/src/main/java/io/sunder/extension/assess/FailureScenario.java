@@ -15,6 +15,8 @@ import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.EventCondition;
 import io.sunder.harness.fault.nemesis.EventFilter;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.Schedule;
+import io.sunder.harness.fault.nemesis.ScheduleEntry;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.fault.node.RollingFault;
 import io.sunder.harness.fault.node.StopFault;
@@ -219,7 +221,7 @@ final class FailureScenario {
         return new Settings(scenario).isCombined();
     }
 
-    private static Scenario separated(Scenario combined) {
+    static Scenario separated(Scenario combined) {
         ClusterSettings cluster = combined.cluster();
         Map<String, String> properties = cluster.propertiesFor(cluster.brokers(), cluster.controllers(), true);
         return combined.inFull().with("properties", properties).compile();
@@ -235,19 +237,25 @@ final class FailureScenario {
 
     /** Returns the YAML of the scenario, after a last change. It is invalid if the failure does not fit the cluster. */
     String text(UnaryOperator<ScenarioDocument> change) {
+        ScenarioDocument complete = document(change, true);
+        // Whoever runs an invalid file reports the error, with its position.
+        return "# " + failure.written().about().replaceAll("\\s+", " ") + "\n"
+                + complete.compileIfValid().map(ScenarioWriter::text).orElseGet(complete::text);
+    }
+
+    /** Returns the scenario for a suite, whose faults end as soon as the cluster has reacted to them. */
+    ScenarioDocument withConditions() {
+        return document(file -> file.with("about", failure.written().about()), false);
+    }
+
+    private ScenarioDocument document(UnaryOperator<ScenarioDocument> change, boolean timed) {
         Scenario written = failure.written();
         // The extension counts twice: a fault may wait that much longer for the effect of another, and then last that
         // much longer itself.
         Duration time = written.limits().time().plus(extension().multipliedBy(2));
-        List<FaultSpec> faults = written.faults().stream()
-                .filter(spec -> subject.replicationFactor() > 1
-                        || spec.fault().selectors().stream().noneMatch(Selector::isFollower))
-                .map(spec -> extended(spec, time))
-                .map(spec -> spec.withFault(spec.fault().mapSelectors(this::moved)))
-                .flatMap(this::onStorage)
-                .map(spec -> afterFirstCommit(spec, time).withoutSecrets())
-                .toList();
-        ScenarioDocument file = conflict.orElseGet(() -> base.inFull().withFaults(faults, time))
+
+        ScenarioDocument file = conflict.orElseGet(() ->
+                        base.inFull().withSchedule(schedule(time, timed), time).with("time-limit", time))
                 .adding(UncheckedSettings.KEY, unchecked());
         ScenarioDocument ending = written.limits()
                 .afterLastHeal()
@@ -261,10 +269,41 @@ final class FailureScenario {
                                                 : 0)
                                 .name() + "-0",
                 subject.name() + "-0");
-        ScenarioDocument complete = change.apply(ending).renamingPartitions(moved);
-        // Whoever runs an invalid file reports the error, with its position.
-        return "# " + written.about().replaceAll("\\s+", " ") + "\n"
-                + complete.compileIfValid().map(ScenarioWriter::text).orElseGet(complete::text);
+        return change.apply(ending).renamingPartitions(moved);
+    }
+
+    /** A wait for a time is extended as the fault before it would be. See {@link Failure} for {@code timed}. */
+    private Schedule schedule(Duration limit, boolean timed) {
+        List<ScheduleEntry> entries = new ArrayList<>();
+        Duration extension = Duration.ZERO;
+        for (ScheduleEntry entry : failure.written().schedule().entries()) {
+            switch (entry) {
+                case FaultSpec spec -> {
+                    extension = timeouts.extension(spec);
+                    entries.addAll(onCluster(spec, limit));
+                }
+                case ScheduleEntry.Wait wait ->
+                    entries.add(
+                            timed && wait.within().isPresent()
+                                    ? new ScheduleEntry.Sleep(
+                                            wait.within().get().plus(extension))
+                                    : new ScheduleEntry.Wait(wait.condition(), wait.delay(), Optional.of(limit)));
+                case ScheduleEntry.Sleep sleep ->
+                    entries.add(new ScheduleEntry.Sleep(sleep.time().plus(extension)));
+                case ScheduleEntry.Heal heal -> entries.add(heal);
+            }
+        }
+        return Schedule.of(entries);
+    }
+
+    private List<FaultSpec> onCluster(FaultSpec written, Duration limit) {
+        if (subject.replicationFactor() == 1
+                && written.fault().selectors().stream().anyMatch(Selector::isFollower)) {
+            return List.of();
+        }
+        return onStorage(extended(written, limit).withFault(written.fault().mapSelectors(this::moved)))
+                .map(spec -> afterFirstCommit(spec, limit).withoutSecrets())
+                .toList();
     }
 
     /**

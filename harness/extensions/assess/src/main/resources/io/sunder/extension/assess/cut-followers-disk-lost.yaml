@@ -3,5 +3,7 @@ about: The followers cannot reach the leader, and leave the ISR. Then the leader
 time-limit: 2m
 after-last-heal: 5s
 faults:
-  - {id: cut, at: 4s, cut: {from: followers(orders-0), to: leader(orders-0)}, for: 55s}
-  - {id: disk-lost, when: {isr-shrunk: orders-0, delay: 5s}, wipe: leader(orders-0), restart-after: 15s}
+  - {id: cut, at: 4s, cut: {from: followers(orders-0), to: leader(orders-0)}}
+  - wait: {isr-shrunk: orders-0, delay: 5s}
+  - {id: disk-lost, wipe: leader(orders-0)}
+  - {wait: {event: fencing, delay: 2s}, within: 15s}

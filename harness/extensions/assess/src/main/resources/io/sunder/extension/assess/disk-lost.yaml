@@ -5,4 +5,5 @@ max-unavailable: 20s
 time-limit: 2m
 after-last-heal: 5s
 faults:
-  - {id: disk-lost, at: 4s, wipe: leader(orders-0), restart-after: 25s}
+  - {id: disk-lost, at: 4s, wipe: leader(orders-0)}
+  - {wait: {event: fencing, delay: 2s}, within: 25s}

@@ -7,4 +7,5 @@ after-last-heal: 5s
 faults:
   # The stall must outlast the kill, which can take a second in a container.
   - {id: in-flight, at: 4s, stall: {from: followers(orders-0), to: leader(orders-0)}, for: 3s, optional: true}
-  - {id: crash, at: 4300ms, kill: leader(orders-0), restart-after: 25s}
+  - {id: crash, at: 4300ms, kill: leader(orders-0)}
+  - {wait: {leader-changed: orders-0, delay: 3s}, within: 25s}

@@ -4,4 +4,5 @@ time-limit: 2m
 after-last-heal: 5s
 faults:
   - {id: slow, at: 4s, delay: {from: followers(orders-0), to: leader(orders-0), latency: 1s}, for: 7s}
-  - {id: crash, at: 10s, kill: leader(orders-0), restart-after: 15s}
+  - {id: crash, at: 10s, kill: leader(orders-0)}
+  - {wait: {event: fencing, delay: 2s}, within: 15s}

@@ -5,5 +5,10 @@ time-limit: 2m
 after-last-heal: 5s
 faults:
   # Broker 3 stands for the last replica, and brokers 1 and 2 for all others.
-  - {id: maintenance, at: 4s, stop: 3, restart-after: 12s}
-  - {id: crash, at: 14s, kill: [1, 2], restart-after: 25s}
+  - {id: maintenance, at: 4s, stop: 3}
+  - wait: {isr-shrunk: orders-0, delay: 4s}
+  - {id: crash, kill: [1, 2]}
+  - heal: maintenance
+  - {wait: {event: unfencing}, within: 13s}
+  # The others may have been fenced before that event, or may be fenced after it.
+  - wait: 12s

@@ -192,25 +192,19 @@ class FailureScenarioTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            leader-crash        | "brokers: 3"                                       | 3 25
-            leader-crash        | "properties: {broker.session.timeout.ms: 39000}"   | 3 55
-            leader-crash        | "properties: {broker.session.timeout.ms: 3000}"    | 3 25
-            leader-crash        | "properties: {replica.lag.time.max.ms: 130000}"    | 3 25
-            cut-followers-crash | "properties: {replica.lag.time.max.ms: 130000}"    | 205 15
-            leader-cut-off      | "workload: {name: group, producer: {request.timeout.ms: 90000}}" | 110
+            leader-crash        | "brokers: 3"                                       | 29 | 30
+            leader-crash        | "properties: {broker.session.timeout.ms: 39000}"   | 59 | 30
+            leader-crash        | "properties: {broker.session.timeout.ms: 3000}"    | 29 | 30
+            leader-crash        | "properties: {replica.lag.time.max.ms: 130000}"    | 29 | 30
+            cut-followers-crash | "properties: {replica.lag.time.max.ms: 130000}"    | 24 | 195
+            leader-cut-off      | "workload: {name: group, producer: {request.timeout.ms: 90000}}" | 114 | 30
             """)
-    void aFaultOutlastsTheTimeoutsForWhichItWaits(String failure, String cluster, String seconds) {
+    void aFaultOutlastsTheTimeoutsForWhichItWaits(String failure, String cluster, long seconds, long spare) {
         Scenario scenario =
                 ScenarioFile.parse("a", of(failure, cluster, false, true).text("a", 1));
 
-        assertThat(scenario.faults())
-                .map(fault -> Long.toString(fault.duration().toSeconds()))
-                .containsExactly(seconds.split(" ", -1));
-        assertThat(scenario.faults())
-                .allMatch(fault -> fault.duration()
-                                .plusSeconds(30)
-                                .compareTo(scenario.limits().time())
-                        < 0);
+        assertThat(scenario.schedule().plannedTime().toSeconds()).isEqualTo(seconds);
+        assertThat(scenario.limits().time().toSeconds()).isGreaterThan(seconds + spare);
     }
 
     @Test

@@ -1,0 +1,112 @@
+package io.sunder.extension.assess;
+
+import io.sunder.extension.assess.input.Configuration;
+import io.sunder.extension.assess.input.ConfigurationFiles;
+import io.sunder.extension.assess.input.Note;
+import io.sunder.harness.campaign.suite.Suite;
+import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.harness.scenario.ClusterSettings;
+import io.sunder.harness.scenario.MatrixCell;
+import io.sunder.harness.scenario.MatrixCell.Coordinates;
+import io.sunder.harness.scenario.Overrides;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
+import io.sunder.harness.scenario.ScenarioWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The configuration that a suite tests, and the scenarios and notes that the suite has added for it. */
+final class SuiteBuilder {
+    /** The topic inherits its settings from the nodes, so that {@code --property} changes them. */
+    private static final String SOUND = """
+            properties: {min.insync.replicas: 2}
+            topics: [{name: orders, partitions: 1}]
+            workload: {producers: 2, consumers: 1, rate: 100}
+            unchecked-settings: [rate]
+            """;
+
+    final Configuration configuration;
+
+    private final List<MatrixCell> cells = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> untested = new ArrayList<>();
+
+    /** {@code soundProperties} are further settings of the nodes, if there are no files. */
+    SuiteBuilder(List<Path> files, Function<ScenarioDocument, Scenario> options, Map<String, ?> soundProperties) {
+        ScenarioDocument given = options.apply(ScenarioDocument.generate(Suite.OPTION, "", Map.of("name", "options")))
+                .document();
+        Configuration read = files.isEmpty()
+                ? sound(soundProperties)
+                : ConfigurationFiles.read(files, given.at("target").map(YamlValue::text));
+        ClusterSettings cluster = read.scenario().cluster();
+        Map<String, String> properties = cluster.propertiesFor(
+                count(given, "brokers", cluster.brokers()), count(given, "controllers", cluster.controllers()), false);
+        configuration = read.with(
+                file -> options.apply(file.with("properties", properties)).inFull());
+        if (!files.isEmpty()) {
+            notes.add("settings from "
+                    + String.join(", ", files.stream().map(Path::toString).toList()));
+            Map<String, String> tested = ScenarioWriter.settings(configuration.scenario());
+            ScenarioWriter.settings(read.scenario()).forEach((key, value) -> {
+                if (!value.equals(tested.get(key))) {
+                    notes.add("replaced: " + key + "=" + value + ", by an option");
+                }
+            });
+        }
+        read.notes().forEach(this::note);
+    }
+
+    private static Configuration sound(Map<String, ?> properties) {
+        Scenario scenario = ScenarioDocument.parse(Suite.OPTION, SOUND)
+                .withAll("properties", properties)
+                .compile();
+        return new Configuration(scenario, Map.of(), Set.of(), Optional.empty(), Map.of(), List.of(), List.of());
+    }
+
+    private static int count(ScenarioDocument given, String key, int otherwise) {
+        return given.at(key).map(value -> Integer.valueOf(value.text())).orElse(otherwise);
+    }
+
+    void note(Note note) {
+        if (note.criterion().isPresent()) {
+            untested.add("not tested: " + note.text());
+        } else {
+            notes.add(note.label() + ": " + note.text());
+        }
+    }
+
+    /** Names something that the suite does not cover. It was not asked for, so the job can still pass. */
+    void leaveOut(String what) {
+        notes.add("left out: " + what);
+    }
+
+    /**
+     * Adds a scenario with one topic. Its name and its row get that of the topic if the configuration has several.
+     *
+     * @param row the place of the scenario in the table
+     */
+    void add(String name, String topic, Coordinates row, ScenarioDocument document) {
+        Map<String, String> values = new LinkedHashMap<>();
+        if (configuration.scenario().topics().size() > 1) {
+            values.put("topic", topic);
+        }
+        String unique = name + (values.isEmpty() ? "" : "_" + topic);
+        values.putAll(row.values());
+        cells.add(new MatrixCell(
+                "",
+                ScenarioDocument.generate(
+                        row.scenario(), "", document.with("name", unique).root().map()),
+                Overrides.NONE,
+                new Coordinates(row.scenario(), values)));
+    }
+
+    Suite.Scenarios build() {
+        return new Suite.Scenarios(cells, notes, untested);
+    }
+}
