@@ -83,6 +83,7 @@ class WritingCommandsTest {
             "merge DIR",
             "init --from",
             "run --from",
+            "crash-points --from",
             "up --from",
             "run --failed-in",
             "assess FILE",
