@@ -81,10 +81,12 @@ updates:
       site:
         patterns: ["*"]
 
+  # The workflows in docs/ci, and the version in docs/ci/maven, are updated by hand.
   - package-ecosystem: github-actions
     directories:
       - /
       - /.github/actions/tier
+      - /docs/ci
     schedule:
       interval: monthly
     groups:

@@ -20,7 +20,7 @@ jobs:
       names: ${{ steps.list.outputs.names }}
       share: ${{ steps.share.outputs.option }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - id: list
         run: .ci/nightly --list | jq -R -n -r '"names=\([inputs | split(" ")[0] | select(. != "")])"' >>"$GITHUB_OUTPUT"
       - id: share # chosen once, so that a job that is run again has the same share
@@ -40,7 +40,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 300
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/tier
@@ -51,7 +51,7 @@ jobs:
           PART: ${{ matrix.part }}
         # This fails if the pass was not recorded.
         run: git diff .ci/nightly.tsv | sed -n 's/^+\([a-z]\)/\1/p' | grep . >"$RUNNER_TEMP/$PART.tsv"
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: pass-${{ matrix.part }}
           path: ${{ runner.temp }}/${{ matrix.part }}.tsv
@@ -63,10 +63,10 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           ref: ${{ github.ref }} # the branch may have advanced during the tests
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: pass-*
           merge-multiple: true

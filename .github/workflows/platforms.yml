@@ -20,11 +20,12 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
+      - run: docs/ci/maven >>"$GITHUB_PATH"
       - if: runner.os == 'macOS'
         run: |
           brew install colima docker
@@ -41,7 +42,7 @@ jobs:
       - name: Simulation
         run: ./sunder run --runtime simulation && ./sunder replay latest
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: runs-${{ matrix.runner }}
           path: store

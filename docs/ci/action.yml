@@ -1,8 +1,8 @@
 name: Sunder
-description: Runs the scenarios in your repository, or a hunt, continues from the previous night, and uploads the results. Needs JDK 25, Maven 3.10, and Linux or a container engine.
+description: Runs a suite, the scenarios in your repository, or a hunt, continues from the previous night, and uploads the results. Needs JDK 25, Maven 3.9 or later, and Linux or a container engine.
 inputs:
   command:
-    description: run (your scenarios) or hunt
+    description: run (a suite or your scenarios) or hunt
     default: run
   name:
     description: Name of the cache and the artifact; must be unique for each job. The default is the command.
@@ -12,10 +12,14 @@ inputs:
     description: A build with which new findings are compared, such as kafka:4.4.0. Those that it has too do not fail the job.
   runtime:
     description: docker, process or simulation. The default is simulation for a hunt. For scenarios it is process on Linux, otherwise docker.
+  suite:
+    description: standard, partitions or all-partitions
+  from:
+    description: The files in your repository that configure Kafka and its clients, separated by spaces. They are read every night.
   scenarios:
-    description: Scenario files or directories in your repository, separated by spaces. The default is scenarios. The job fails if there are none.
+    description: Scenario files or directories in your repository, separated by spaces. Without a suite, the default is scenarios. The job fails if there are none.
   seeds:
-    description: Number of seeds for each scenario. The default is 10.
+    description: Number of seeds for each scenario. The default is 10, or 1 with a suite.
   budget:
     description: Time after which no new run starts. The default is 2h.
   baseline:
@@ -32,17 +36,17 @@ outputs:
 runs:
   using: composite
   steps:
-    # Brokers of a target file need user namespaces, which Ubuntu 24.04 forbids by default. Only a disposable runner is changed.
+    # Brokers of a target file need user namespaces, which Ubuntu forbids by default. Only a disposable runner is changed.
     - if: runner.environment == 'github-hosted' && runner.os == 'Linux'
       shell: bash
       run: unshare -rm true || sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || echo "::warning::User namespaces are not available"
     # Restored and saved in separate steps, because actions/cache saves nothing in a job that fails.
     - id: downloads
-      uses: actions/cache/restore@v5
+      uses: actions/cache/restore@v6
       with:
         path: ~/.m2/repository
         key: sunder-maven/${{ inputs.target }}/${{ hashFiles('**/pom.xml') }}
-    - uses: actions/cache/restore@v5
+    - uses: actions/cache/restore@v6
       with:
         path: .sunder/${{ inputs.name || inputs.command }}
         key: sunder/${{ inputs.name || inputs.command }}/${{ github.run_id }}-${{ github.run_attempt }}
@@ -54,7 +58,7 @@ runs:
         echo "home=$home" >>"$GITHUB_OUTPUT"
         echo "commit=$(git -C "$home" rev-parse HEAD 2>/dev/null || echo "$GITHUB_RUN_ID")" >>"$GITHUB_OUTPUT"
     - id: build
-      uses: actions/cache/restore@v5
+      uses: actions/cache/restore@v6
       with:
         path: ${{ steps.source.outputs.home }}/target/builds
         key: sunder-build/${{ steps.source.outputs.commit }}
@@ -72,6 +76,8 @@ runs:
         SUNDER_TARGET: ${{ inputs.target }}
         SUNDER_REFERENCE: ${{ inputs.reference }}
         SUNDER_RUNTIME: ${{ inputs.runtime }}
+        SUNDER_SUITE: ${{ inputs.suite }}
+        SUNDER_FROM: ${{ inputs.from }}
         SUNDER_SCENARIOS: ${{ inputs.scenarios }}
         SUNDER_SEEDS: ${{ inputs.seeds }}
         SUNDER_BUDGET: ${{ inputs.budget }}
@@ -81,22 +87,22 @@ runs:
         "$GITHUB_ACTION_PATH/nightly" "$COMMAND" $ARGUMENTS || code=$?
         echo "code=$code" >>"$GITHUB_OUTPUT"
     - if: always()
-      uses: actions/cache/save@v5
+      uses: actions/cache/save@v6
       with:
         path: .sunder/${{ inputs.name || inputs.command }}
         key: sunder/${{ inputs.name || inputs.command }}/${{ github.run_id }}-${{ github.run_attempt }}
     - if: steps.downloads.outputs.cache-hit != 'true' && fromJSON(steps.sunder.outputs.code || '255') <= 2
-      uses: actions/cache/save@v5
+      uses: actions/cache/save@v6
       with:
         path: ~/.m2/repository
         key: ${{ steps.downloads.outputs.cache-primary-key }}
     - if: steps.build.outputs.cache-hit != 'true' && fromJSON(steps.sunder.outputs.code || '255') <= 2
-      uses: actions/cache/save@v5
+      uses: actions/cache/save@v6
       with:
         path: ${{ steps.source.outputs.home }}/target/builds
         key: ${{ steps.build.outputs.cache-primary-key }}
     - if: always()
-      uses: actions/upload-artifact@v6
+      uses: actions/upload-artifact@v7
       with:
         name: sunder-${{ inputs.name || inputs.command }}
         path: sunder-results/${{ inputs.name || inputs.command }}

@@ -9,22 +9,24 @@ permissions:
 env:
   # Set these two as variables of the repository, or write them here.
   SUNDER_REPOSITORY: ${{ vars.SUNDER_REPOSITORY }} # OWNER/NAME of Sunder's repository, or of your copy of it
-  SUNDER_REF: ${{ vars.SUNDER_REF }} # a tag or a commit
+  SUNDER_REF: ${{ vars.SUNDER_REF }} # a tag, or the full hash of a commit
+  # If that repository is private, also set the secret SUNDER_TOKEN to a token that may read its contents.
 jobs:
   hunt:
     runs-on: ubuntu-latest
     # The two-hour budget, plus time to build and to finish the last episode.
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: ': "${SUNDER_REPOSITORY:?set this variable}" "${SUNDER_REF:?set this variable}"'
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           repository: ${{ env.SUNDER_REPOSITORY }}
           ref: ${{ env.SUNDER_REF }}
+          token: ${{ secrets.SUNDER_TOKEN || github.token }}
           path: sunder-source
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25

@@ -1,4 +1,4 @@
-# Runs the scenarios in your repository on ten machines. Copy to .github/workflows/sunder.yml of your repository.
+# Tests your configuration on ten machines. Copy to .github/workflows/sunder.yml of your repository.
 name: sunder
 on:
   schedule:
@@ -9,9 +9,12 @@ permissions:
 env:
   # Set these two as variables of the repository, or write them here.
   SUNDER_REPOSITORY: ${{ vars.SUNDER_REPOSITORY }} # OWNER/NAME of Sunder's repository, or of your copy of it
-  SUNDER_REF: ${{ vars.SUNDER_REF }} # a tag or a commit
+  SUNDER_REF: ${{ vars.SUNDER_REF }} # a tag, or the full hash of a commit
+  # If that repository is private, also set the secret SUNDER_TOKEN to a token that may read its contents.
+  # To test your own settings, add "--from deploy/server.properties app/producer.properties". To run scenarios of your own,
+  # add "scenarios/" after "run"; the job fails if it has none.
   # Add --target to test every scenario on one build. For a hunt, see docs/reference/campaigns.md.
-  WORK: run scenarios/ --trust --seeds ${{ github.run_number }}001..${{ github.run_number }}100
+  WORK: run --suite standard --trust --seeds ${{ github.run_number }}001..${{ github.run_number }}020
 jobs:
   shard:
     strategy:
@@ -25,20 +28,22 @@ jobs:
       SHARDS: 10
       SUNDER_REFERENCE_CACHE: .sunder/references
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: ': "${SUNDER_REPOSITORY:?set this variable}" "${SUNDER_REF:?set this variable}"'
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           repository: ${{ env.SUNDER_REPOSITORY }}
           ref: ${{ env.SUNDER_REF }}
+          token: ${{ secrets.SUNDER_TOKEN || github.token }}
           path: sunder-source
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25, cache: maven}
-      # Brokers of a target file need user namespaces, which Ubuntu 24.04 forbids by default. Only a disposable runner is changed.
+      - run: sunder-source/docs/ci/maven >>"$GITHUB_PATH"
+      # Brokers of a target file need user namespaces, which Ubuntu forbids by default. Only a disposable runner is changed.
       - if: runner.environment == 'github-hosted'
         run: unshare -rm true || sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || echo "::warning::User namespaces are not available"
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: .sunder/references
           key: sunder-references/${{ matrix.shard }}/${{ github.run_id }}-${{ github.run_attempt }}
@@ -48,7 +53,7 @@ jobs:
       - run: |
           # shellcheck disable=SC2086 # the command is split on purpose
           sunder-source/sunder $WORK --budget 2h --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" || [ $? -le 2 ]
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: shard-${{ matrix.shard }}
@@ -59,21 +64,23 @@ jobs:
     if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: ': "${SUNDER_REPOSITORY:?set this variable}" "${SUNDER_REF:?set this variable}"'
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           repository: ${{ env.SUNDER_REPOSITORY }}
           ref: ${{ env.SUNDER_REF }}
+          token: ${{ secrets.SUNDER_TOKEN || github.token }}
           path: sunder-source
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25, cache: maven}
-      - uses: actions/download-artifact@v7
+      - run: sunder-source/docs/ci/maven >>"$GITHUB_PATH"
+      - uses: actions/download-artifact@v8
         with: {pattern: "shard-*", path: shards, merge-multiple: true}
       # Every finding fails the job, also a known bug of Kafka, unless your sunder-baseline.yaml accepts it.
       # A pending comparison with the reference is only a warning, unless it is that of a loss. The next night continues it.
       - run: sunder-source/sunder merge shards/* --folder merged || grep -qx pending merged/outcome.txt
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: always()
         with: {name: merged, path: merged, overwrite: true}

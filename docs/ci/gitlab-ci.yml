@@ -1,6 +1,7 @@
-# Runs the scenarios in your repository every night. Include this from .gitlab-ci.yml, and add a schedule.
+# Tests your configuration every night. Include this from .gitlab-ci.yml, and add a schedule.
 variables:
-  # Set SUNDER_REPOSITORY, the Git URL of Sunder, and SUNDER_REF, a tag or a commit, as variables of the project.
+  # Set SUNDER_REPOSITORY, the Git URL of Sunder, and SUNDER_REF, a tag or a full hash, as variables of the project.
+  # For a private copy, put gitlab-ci-token:$CI_JOB_TOKEN@ before the host in that URL, and allow this project there.
   # With Sunder's own image, set SUNDER_FOLDER to /opt/sunder instead; nothing is then fetched or built.
   SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-25
   SUNDER_FOLDER: sunder-source
@@ -11,7 +12,11 @@ sunder-scenarios:
   services: [docker:dind]
   variables:
     # You can also set SUNDER_TARGET, SUNDER_REFERENCE, SUNDER_SEEDS, SUNDER_BUDGET, SUNDER_BASELINE and SUNDER_ARGUMENTS.
-    SUNDER_SCENARIOS: scenarios # files or directories; the job fails if there is no scenario
+    SUNDER_SUITE: standard
+    # Name the files that configure your Kafka and its clients. Without them, the suite tests a sound configuration.
+    # SUNDER_FROM: deploy/server.properties app/producer.properties
+    # Scenarios of your own, as files or directories. The job fails if a path has none.
+    # SUNDER_SCENARIOS: scenarios
     SUNDER_RUNTIME: docker
     DOCKER_HOST: tcp://docker:2375
     DOCKER_TLS_CERTDIR: ""

@@ -1,6 +1,7 @@
 # Hunts for bugs of the broker every night, in simulation. Include this from .gitlab-ci.yml, and add a schedule.
 variables:
-  # Set SUNDER_REPOSITORY, the Git URL of Sunder, and SUNDER_REF, a tag or a commit, as variables of the project.
+  # Set SUNDER_REPOSITORY, the Git URL of Sunder, and SUNDER_REF, a tag or a full hash, as variables of the project.
+  # For a private copy, put gitlab-ci-token:$CI_JOB_TOKEN@ before the host in that URL, and allow this project there.
   # With Sunder's own image, set SUNDER_FOLDER to /opt/sunder instead; nothing is then fetched or built.
   SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-25
   SUNDER_FOLDER: sunder-source

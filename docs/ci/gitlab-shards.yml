@@ -1,11 +1,14 @@
-# Runs the scenarios in your repository on ten runners, and merges their results. Include this from .gitlab-ci.yml, and add a schedule.
+# Tests your configuration on ten runners, and merges their results. Include this from .gitlab-ci.yml, and add a schedule.
 variables:
-  # Set SUNDER_REPOSITORY, the Git URL of Sunder, and SUNDER_REF, a tag or a commit, as variables of the project.
+  # Set SUNDER_REPOSITORY, the Git URL of Sunder, and SUNDER_REF, a tag or a full hash, as variables of the project.
+  # For a private copy, put gitlab-ci-token:$CI_JOB_TOKEN@ before the host in that URL, and allow this project there.
   # With Sunder's own image, set SUNDER_FOLDER to /opt/sunder instead; nothing is then fetched or built.
   SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-25
   SUNDER_FOLDER: sunder-source
+  # To test your own settings, add "--from deploy/server.properties app/producer.properties". To run scenarios of your own,
+  # add "scenarios/" after "run"; the job fails if it has none.
   # Add --target to test every scenario on one build. For a hunt, see docs/reference/campaigns.md.
-  WORK: run scenarios/ --trust --seeds ${CI_PIPELINE_IID}001..${CI_PIPELINE_IID}100
+  WORK: run --suite standard --trust --seeds ${CI_PIPELINE_IID}001..${CI_PIPELINE_IID}020
 
 .sunder-sharded:
   image:
@@ -21,6 +24,7 @@ variables:
     # GitLab caches only paths inside the project directory.
     - export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
     - export SUNDER_JAVA_OPTIONS="${SUNDER_JAVA_OPTIONS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
+    - if [ -f "$SUNDER_FOLDER/pom.xml" ]; then PATH=$("$SUNDER_FOLDER/docs/ci/maven"):$PATH; fi
   cache:
     key: sunder-maven
     paths: [.sunder/.m2]

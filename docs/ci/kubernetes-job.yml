@@ -1,5 +1,6 @@
-# Runs your scenarios in ten pods, with the results on a volume. Afterwards, kubernetes-merge.yml merges them.
-# Put the scenarios into a ConfigMap first. Name each directory, since kubectl skips subdirectories:
+# Tests your configuration in ten pods, with the results on a volume. Afterwards, kubernetes-merge.yml merges them.
+# Put your own settings or scenarios into these ConfigMaps, and name them in WORK below. kubectl skips subdirectories.
+#   kubectl create configmap sunder-from --from-file=server.properties --from-file=producer.properties
 #   kubectl create configmap sunder-scenarios --from-file=scenarios/
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -47,15 +48,19 @@ spec:
               value: "10"
             - name: SUNDER_REFERENCE_CACHE
               value: /results/references
+            # To test your own settings, add "--from /from/*". To run scenarios of your own, add "/scenarios" after "run".
             # Add --target to test every scenario on one build. For a hunt, see docs/reference/campaigns.md.
             - name: WORK
-              value: run /scenarios --trust --seeds 1..100 --budget 2h
+              value: run --suite standard --trust --seeds 1..20 --budget 2h
           resources:
             requests: {cpu: "2", memory: 4Gi}
             limits: {memory: 6Gi}
-          volumeMounts: [{name: results, mountPath: /results}, {name: scenarios, mountPath: /scenarios}]
+          volumeMounts: [{name: results, mountPath: /results}, {name: from, mountPath: /from}, {name: scenarios, mountPath: /scenarios}]
       volumes:
         - name: results
           persistentVolumeClaim: {claimName: sunder-results}
+        # If WORK names a ConfigMap that is missing, the Job fails instead of waiting.
+        - name: from
+          configMap: {name: sunder-from, optional: true}
         - name: scenarios
-          configMap: {name: sunder-scenarios, optional: true} # without scenarios, the Job fails instead of waiting
+          configMap: {name: sunder-scenarios, optional: true}

@@ -37,14 +37,11 @@ class CiTemplatesTest {
         "gitlab-shards.yml, gitlab-shards.yml",
         "kubernetes-job.yml, kubernetes-merge.yml"
     })
-    void eachShardRunsTheUsersScenariosAndIsMerged(String shards, String merge) throws IOException {
+    void eachShardRunsTheStandardSuiteAndIsMerged(String shards, String merge) throws IOException {
         ParseResult run = parse("run", text("docs/ci/" + shards));
         ParseResult merging = parse("merge", text("docs/ci/" + merge));
 
-        assertThat(run.matchedPositional(0).originalStringValues())
-                .singleElement()
-                .asString()
-                .matches("/?scenarios/?");
+        assertThat(run.matchedOption("--suite").originalStringValues()).containsExactly("standard");
         assertThat(run.hasMatchedOption("--target")).isFalse();
         assertThat(run.hasMatchedOption("--shard")).isTrue();
         assertThat(merging.hasMatchedOption("--baseline")).isFalse();
@@ -65,9 +62,9 @@ class CiTemplatesTest {
                 "kubernetes-job.yml",
                 "kubernetes-job-s3.yml"
             })
-    void aTemplateForScenariosNeitherHuntsNorAcceptsAFinding(String file) throws IOException {
+    void aTemplateBeginsWithTheStandardSuiteAndAcceptsNoFinding(String file) throws IOException {
         assertThat(text("docs/ci/" + file))
-                .contains("scenarios")
+                .containsPattern("(?i)suite:? standard")
                 .doesNotContain("hunt")
                 .doesNotContainIgnoringCase("baseline");
     }
