@@ -30,17 +30,18 @@ import io.sunder.harness.run.plan.RunProvenance;
 import io.sunder.histories.history.Suggestion;
 import io.sunder.histories.history.SunderException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -185,11 +186,34 @@ public final class Main implements Runnable {
     }
 
     static int execute(String... arguments) {
-        // Building all commands would take a large part of the time of a short analysis.
-        List<Class<?>> analysis = ANALYSIS.stream()
-                .filter(type -> arguments.length > 0 && name(type).equals(arguments[0]))
+        String[] words = withHelpOption(arguments);
+        return commandLine(neededFor(words)).execute(words);
+    }
+
+    /** Returns the subcommands that the arguments need. Building all of them takes longer than a short command. */
+    private static List<?> neededFor(String... words) {
+        if (words.length == 0
+                || (words.length == 1
+                        && Set.of("--help", "-h", "help", "--version").contains(words[0]))) {
+            return List.of();
+        }
+        // The completion script, a subcommand of setup, describes all commands.
+        List<Class<?>> named = ownCommands()
+                .filter(type -> type != SetupCommand.class && name(type).equals(words[0]))
                 .toList();
-        return (analysis.isEmpty() ? commandLine() : commandLine(analysis)).execute(withHelpOption(arguments));
+        return named.isEmpty() ? allCommands() : named;
+    }
+
+    private static Stream<Class<?>> ownCommands() {
+        return GROUPS.stream().flatMap(group -> group.commands().stream());
+    }
+
+    private static List<Subcommand> extensionCommands() {
+        return Extensions.services(Subcommand.class, Main.class.getClassLoader());
+    }
+
+    private static List<?> allCommands() {
+        return Stream.concat(ownCommands(), extensionCommands().stream()).toList();
     }
 
     /** Turns {@code help COMMAND...} into {@code COMMAND... --help}. Picocli's help knows no nested commands. */
@@ -204,10 +228,7 @@ public final class Main implements Runnable {
 
     /** Returns the root command with all its subcommands. */
     public static CommandLine commandLine() {
-        List<Object> commands = new ArrayList<>();
-        GROUPS.forEach(group -> commands.addAll(group.commands()));
-        commands.addAll(Extensions.services(Subcommand.class, Main.class.getClassLoader()));
-        return commandLine(commands);
+        return commandLine(allCommands());
     }
 
     private static CommandLine commandLine(List<?> subcommands) {
@@ -234,7 +255,7 @@ public final class Main implements Runnable {
         // footer.
         UsageMessageSpec usage = command.getCommandSpec().usageMessage();
         Map<String, IHelpSectionRenderer> sections = new HashMap<>(usage.sectionMap());
-        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Main::groupedCommands);
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> groupedCommands());
         IHelpSectionRenderer description =
                 Objects.requireNonNull(sections.get(UsageMessageSpec.SECTION_KEY_DESCRIPTION));
         sections.put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, help -> description.render(help) + MAIN_JOBS);
@@ -270,29 +291,23 @@ public final class Main implements Runnable {
         return command.getAnnotation(Command.class).name();
     }
 
-    private static String groupedCommands(Help help) {
-        Map<String, Help> remaining = new TreeMap<>(help.subcommands());
-        remaining.remove("help");
-        StringBuilder text = new StringBuilder();
-        for (CommandGroup group : GROUPS) {
-            text.append(help.createHeading("%n%s:%n", group.title()));
-            for (Class<?> type : group.commands()) {
-                text.append(summary(Objects.requireNonNull(remaining.remove(name(type)))));
-            }
-        }
-        if (!remaining.isEmpty()) {
-            text.append(help.createHeading("%nExtensions:%n"));
-            remaining.values().forEach(command -> text.append(summary(command)));
-        }
-        return text.toString();
+    private static String groupedCommands() {
+        CommandGroup extensions = new CommandGroup(
+                "Extensions",
+                extensionCommands().stream()
+                        .<Class<?>>map(Object::getClass)
+                        .sorted(Comparator.comparing(Main::name))
+                        .toList());
+        return Stream.concat(GROUPS.stream(), Stream.of(extensions))
+                .filter(group -> !group.commands().isEmpty())
+                .map(group -> "\n" + group.title() + ":\n"
+                        + group.commands().stream().map(Main::summary).collect(Collectors.joining()))
+                .collect(Collectors.joining());
     }
 
-    private static String summary(Help command) {
-        CommandSpec spec = command.commandSpec();
-        return String.format(
-                "  %-12s %s%n",
-                spec.name(),
-                Stream.of(spec.usageMessage().description()).findFirst().orElse(""));
+    private static String summary(Class<?> command) {
+        String[] description = command.getAnnotation(Command.class).description();
+        return String.format("  %-12s %s%n", name(command), description.length == 0 ? "" : description[0]);
     }
 
     @Override
