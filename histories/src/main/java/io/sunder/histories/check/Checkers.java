@@ -167,6 +167,7 @@ final class Checkers {
     private final int maxExamples;
     private final Optional<Predicate<Finding>> filter;
     private final List<Finding> matches = new ArrayList<>();
+    private final List<Finding> acrossPartitions = new ArrayList<>();
     private final List<AnomalyLocations> locations = new ArrayList<>();
 
     /** Prepares the check of a history; see {@link Report#Report} for the last two parameters. */
@@ -246,7 +247,7 @@ final class Checkers {
     }
 
     private Report check(Scope scope) {
-        Report report = new Report(history, maxExamples, filter);
+        Report report = reportAcrossPartitions();
         for (Entry<Scope> entry : OF_TRANSACTIONS) {
             entry.run(scope, "", report);
             scope.endCheck();
@@ -254,11 +255,20 @@ final class Checkers {
         return report;
     }
 
+    private Report reportAcrossPartitions() {
+        return new Report(history, maxExamples, filter.map(matching -> finding -> {
+            if (acrossPartitions.size() < Report.MAX_MATCHES) {
+                acrossPartitions.add(finding);
+            }
+            return matching.test(finding);
+        }));
+    }
+
     /** Checks the run, given the results of {@link #checkPartitions} for all partitions, and merges everything. */
     CheckResult checkRun(SortedMap<String, CheckResult> partitions) {
         RunEvidence run = new RunEvidence(
                 history, trace, CheckResult.merge(partitions.values()).limited(maxExamples));
-        Report report = new Report(history, maxExamples, filter);
+        Report report = reportAcrossPartitions();
         InvariantCheck invariants = new InvariantCheck(history, trace);
         FollowerCheck followers = new FollowerCheck(history, trace);
         OutageCheck outages = new OutageCheck(run);
@@ -321,6 +331,11 @@ final class Checkers {
     /** Returns the findings so far that match the filter. */
     List<Finding> matches() {
         return List.copyOf(matches);
+    }
+
+    /** Returns the first findings about transactions and the run, if there is a filter. */
+    List<Finding> acrossPartitions() {
+        return List.copyOf(acrossPartitions);
     }
 
     /** Returns the locations of the findings so far. */

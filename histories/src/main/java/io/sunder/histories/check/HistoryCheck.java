@@ -46,6 +46,8 @@ public final class HistoryCheck {
      *
      * @param trace the protocol trace, which reads as absent unless it is intact and belongs to the history
      * @param matches the findings that match the filter, including those beyond the verdict's examples
+     * @param acrossPartitions if there is a filter, the first findings of the checkers of transactions and of the run,
+     *     whether they match or not
      * @param locations the locations of all findings other than notes
      */
     public record CheckedHistory(
@@ -53,6 +55,7 @@ public final class HistoryCheck {
             HistoryIndex history,
             TraceFile trace,
             List<Finding> matches,
+            List<Finding> acrossPartitions,
             List<AnomalyLocations> locations) {
         /** Maximum number of matching findings to keep. Further ones are only counted in the verdict. */
         public static final int MAX_MATCHES = Report.MAX_MATCHES;
@@ -97,9 +100,8 @@ public final class HistoryCheck {
     }
 
     static CheckedHistory checked(HistorySource source, int maxExamples) {
-        TraceFile trace = TraceFile.of(source).preloaded();
-        HistoryIndex history = HistoryIndex.of(source);
-        Checkers checkers = new Checkers(history, trace, maxExamples, Optional.empty());
+        HistoryIndex history = HistoryIndex.withLoadedTrace(source);
+        Checkers checkers = new Checkers(history, history.unverifiedTrace(), maxExamples, Optional.empty());
         return finished(source, history, checkers, checkers.checkPartitions(partition -> true, true));
     }
 
@@ -118,9 +120,28 @@ public final class HistoryCheck {
         return examined(source, HistoryIndex.of(source), Optional.empty(), Optional.empty());
     }
 
-    /** Like {@link #examine(HistorySource)}, and lets a follower share the read of the trace. */
-    public static CheckedHistory examine(HistorySource source, TraceFollower follower) {
-        return examined(source, HistoryIndex.of(source), Optional.empty(), Optional.of(follower));
+    /** Checks an indexed history, and lets a follower share the read of the trace. */
+    public static CheckedHistory examine(HistorySource source, HistoryIndex history, TraceFollower follower) {
+        return examined(source, history, Optional.empty(), Optional.of(follower));
+    }
+
+    /**
+     * Applies another filter, which accepts only findings about one partition, to a history that was examined with a
+     * filter. That takes much less time than a second check.
+     */
+    public static List<Finding> matchesIn(Path file, CheckedHistory checked, int partition, Predicate<Finding> filter) {
+        if (checked.acrossPartitions().size() >= Report.MAX_MATCHES) {
+            return examine(file, checked.history(), filter).matches();
+        }
+        HistoryIndex history = checked.history();
+        Checkers checkers =
+                new Checkers(history, history.unverifiedTrace(), Findings.DEFAULT_EXAMPLES, Optional.of(filter));
+        checkers.checkPartitions(number -> number == partition, false);
+        return Stream.concat(
+                        checkers.matches().stream(),
+                        checked.acrossPartitions().stream().filter(filter))
+                .limit(Report.MAX_MATCHES)
+                .toList();
     }
 
     private static CheckedHistory examined(
@@ -128,7 +149,7 @@ public final class HistoryCheck {
             HistoryIndex history,
             Optional<Predicate<Finding>> filter,
             Optional<TraceFollower> follower) {
-        Checkers checkers = new Checkers(history, TraceFile.of(source), Findings.DEFAULT_EXAMPLES, filter);
+        Checkers checkers = new Checkers(history, history.unverifiedTrace(), Findings.DEFAULT_EXAMPLES, filter);
         SortedMap<String, CheckResult> partitions = checkers.checkPartitions(partition -> true, true);
         follower.ifPresent(early -> early.follow(
                 verdict(
@@ -143,7 +164,13 @@ public final class HistoryCheck {
     private static CheckedHistory finished(
             HistorySource source, HistoryIndex history, Checkers checkers, SortedMap<String, CheckResult> partitions) {
         Verdict verdict = verdict(source.name(), history, checkers.checkRun(partitions));
-        return new CheckedHistory(verdict, history, checkers.trace(), checkers.matches(), checkers.locations());
+        return new CheckedHistory(
+                verdict,
+                history,
+                checkers.trace(),
+                checkers.matches(),
+                checkers.acrossPartitions(),
+                checkers.locations());
     }
 
     /** Builds the verdict. The index need not contain any records, only the data that all partitions share. */

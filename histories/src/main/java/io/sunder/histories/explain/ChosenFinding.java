@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The finding that a query selects, and the verdict that has it. */
-record ChosenFinding(Verdict verdict, Finding finding) {
+/** The finding that a query selects, and the check that has found it. */
+record ChosenFinding(CheckedHistory checked, Finding finding) {
     /** Without a choice, returns the first faulty step, or else the violation or allowed loss of the headline. */
     static ChosenFinding of(Path file, HistoryIndex historyIndex, Query.OfAnomaly query) {
         Predicate<Finding> candidate =
@@ -42,7 +42,7 @@ record ChosenFinding(Verdict verdict, Finding finding) {
                 + query.partition().map(" in partition "::concat).orElse("");
         return ordered.filter(candidate)
                 .findFirst()
-                .map(finding -> new ChosenFinding(verdict, finding))
+                .map(finding -> new ChosenFinding(checked, finding))
                 .orElseThrow(() -> new NoSuchRecordException(query.choice()
                         .map(choice ->
                                 choice.notFoundMessage(where, checked.matches().size()))

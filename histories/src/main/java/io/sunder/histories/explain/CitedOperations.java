@@ -9,6 +9,7 @@ import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.read.OpenOperation;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
+import io.sunder.histories.verdict.Findings.Finding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,16 +25,27 @@ final class CitedOperations implements HistoryVisitor {
     private final List<AnomalyExample> findings;
     private final List<TimelineEntry> entries = new ArrayList<>();
 
-    CitedOperations(HistoryIndex history, String partition, List<AnomalyExample> findings) {
+    CitedOperations(HistoryIndex history, String partition, List<Finding> findings) {
         this.history = history;
         this.partition = history.partition(partition).isPresent()
                 ? history.partitionIds().id(partition)
                 : -1;
-        this.findings = findings;
+        this.findings = Story.told(findings).stream()
+                .filter(finding -> !finding.kind().isInvariant())
+                .map(Finding::example)
+                .toList();
+    }
+
+    /** Returns whether no finding cites an operation. */
+    boolean isEmpty() {
+        return findings.isEmpty();
     }
 
     /** Returns a timeline with the operations that it lacks, by time. */
     List<TimelineEntry> addedTo(List<TimelineEntry> timeline) {
+        if (isEmpty()) {
+            return timeline;
+        }
         Set<Long> present = timeline.stream()
                 .filter(entry -> entry.kind() != Kind.OMITTED)
                 .map(TimelineEntry::event)

@@ -28,10 +28,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
- * Explains one record or anomaly of a history. This takes up to three passes over the file, or four if the query
- * names an event. It needs the memory of a check, plus a bounded timeline.
+ * Explains one record or anomaly of a history. This takes two passes over the file, and for some queries up to
+ * four. It needs the memory of a check, plus a bounded timeline.
  */
 public final class Explainer {
     /** The default number of messages to show before an anomaly. */
@@ -63,8 +64,8 @@ public final class Explainer {
 
     /** Like {@link #explain(Path, Requirements, Query, int)}, for a history that is already indexed. */
     public static Explanation explain(Path file, HistoryIndex historyIndex, Query query, int messages) {
-        Explanation explanation = withCitedOperations(file, historyIndex, withoutMessages(file, historyIndex, query));
-        TraceFile trace = TraceBinding.bind(TraceFile.of(file), historyIndex);
+        Explanation explanation = withoutMessages(file, historyIndex, query);
+        TraceFile trace = TraceBinding.bind(historyIndex.unverifiedTrace(), historyIndex);
         MessageList list = MessageSelector.select(trace, focus(explanation, query, messages));
         if (query instanceof Query.OfMessage of
                 && list.rows().stream().noneMatch(row -> row.sequence() == of.sequence())) {
@@ -75,15 +76,10 @@ public final class Explainer {
     }
 
     private static Explanation withCitedOperations(Path file, HistoryIndex historyIndex, Explanation explanation) {
-        List<AnomalyExample> cited = Story.told(explanation.findings()).stream()
-                .filter(finding -> !finding.kind().isInvariant())
-                .map(Finding::example)
-                .toList();
-        if (cited.isEmpty()) {
-            return explanation;
+        CitedOperations operations = new CitedOperations(historyIndex, explanation.partition(), explanation.findings());
+        if (!operations.isEmpty()) {
+            HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), operations);
         }
-        CitedOperations operations = new CitedOperations(historyIndex, explanation.partition(), cited);
-        HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), operations);
         return explanation.withTimeline(operations.addedTo(explanation.timeline()));
     }
 
@@ -118,35 +114,43 @@ public final class Explainer {
         return switch (query) {
             case Query.OfAnomaly of -> ofFinding(file, historyIndex, ChosenFinding.of(file, historyIndex, of));
             case Query.OfMessage of -> ofMessage(file, historyIndex, of);
-            case Query.AtOffset at -> ofSubject(file, historyIndex, finder.at(at.partition(), at.offset()), List.of());
-            case Query.OfValue of -> ofSubject(file, historyIndex, finder.value(of.text(), of.partition()), List.of());
+            case Query.AtOffset at -> ofSubject(file, historyIndex, finder.at(at.partition(), at.offset()));
+            case Query.OfValue of -> ofSubject(file, historyIndex, finder.value(of.text(), of.partition()));
             case Query.OfEvent of ->
                 withoutRecord(file, historyIndex, of.index())
-                        .orElseGet(() -> ofSubject(
-                                file, historyIndex, ofEvent(file, historyIndex, finder, of.index()), List.of()));
+                        .orElseGet(
+                                () -> ofSubject(file, historyIndex, ofEvent(file, historyIndex, finder, of.index())));
         };
     }
 
-    private static Explanation ofSubject(Path file, HistoryIndex historyIndex, Subject subject, List<Finding> first) {
-        Set<RecordValue> values = new LinkedHashSet<>(values(historyIndex, subject));
-        CheckedHistory checked = HistoryCheck.examine(
+    private static Explanation ofSubject(Path file, HistoryIndex historyIndex, Subject subject) {
+        CheckedHistory checked = HistoryCheck.examine(file, historyIndex, concerning(historyIndex, subject));
+        return trace(
+                file, checked, subject, checked.matches().stream().distinct().toList());
+    }
+
+    private static Explanation ofSubject(Path file, ChosenFinding chosen, Subject subject) {
+        CheckedHistory checked = chosen.checked();
+        List<Finding> others =
+                HistoryCheck.matchesIn(file, checked, subject.partition(), concerning(checked.history(), subject));
+        return trace(
                 file,
-                historyIndex,
-                finding -> finding.role() != Role.CONSEQUENCE && concerns(finding, subject, values));
-        Set<Finding> findings = new LinkedHashSet<>(first);
-        findings.addAll(checked.matches());
-        return trace(file, checked, subject, List.copyOf(findings));
+                checked,
+                subject,
+                Stream.concat(Stream.of(chosen.finding()), others.stream())
+                        .distinct()
+                        .toList());
     }
 
     /** Explains the record of a finding. For a finding without one, lists the faults before it. */
     private static Explanation ofFinding(Path file, HistoryIndex historyIndex, ChosenFinding chosen) {
         AnomalyExample example = chosen.finding().example();
         return subjectOf(historyIndex, example)
-                .map(subject -> ofSubject(file, historyIndex, subject, List.of(chosen.finding())))
+                .map(subject -> ofSubject(file, chosen, subject))
                 .orElseGet(() -> ofCluster(
                         file,
                         historyIndex,
-                        chosen.verdict(),
+                        chosen.checked().verdict(),
                         example.events().stream().reduce(-1L, Math::max),
                         List.of(chosen.finding())));
     }
@@ -175,7 +179,8 @@ public final class Explainer {
                         .map(found -> found.example().partition())
                         .findFirst())
                 .orElse("");
-        return Explanation.withoutRecord(verdict, partition, List.of(), checked.matches());
+        return withCitedOperations(
+                file, historyIndex, Explanation.withoutRecord(verdict, partition, List.of(), checked.matches()));
     }
 
     private static Explanation ofCluster(
@@ -183,7 +188,9 @@ public final class Explainer {
         ClusterTrace trace =
                 new ClusterTrace(lastEvent, findings.get(0).example().events());
         HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), trace);
-        return Explanation.withoutRecord(verdict, findings.get(0).example().partition(), trace.timeline(), findings);
+        String partition = findings.get(0).example().partition();
+        return withCitedOperations(
+                file, historyIndex, Explanation.withoutRecord(verdict, partition, trace.timeline(), findings));
     }
 
     /** Explains the findings about nodes, clients and progress that refer to an event, if there are any. */
@@ -246,26 +253,25 @@ public final class Explainer {
                                 + " record: " + example.explanation()));
     }
 
-    private static boolean concerns(Finding finding, Subject subject, Set<RecordValue> values) {
-        AnomalyExample example = finding.example();
-        if (!example.partition().equals(subject.partitionName())) {
-            return false;
-        }
-        boolean atOffset = example.offset().isPresent()
-                && subject.offsets().contains(example.offset().getAsLong());
-        return atOffset || example.value().filter(values::contains).isPresent();
+    private static Predicate<Finding> concerning(HistoryIndex historyIndex, Subject subject) {
+        Set<RecordValue> values = Set.copyOf(values(historyIndex, subject));
+        return finding -> finding.role() != Role.CONSEQUENCE
+                && finding.example().partition().equals(subject.partitionName())
+                && (finding.example().offset().stream().anyMatch(subject.offsets()::contains)
+                        || finding.example().value().filter(values::contains).isPresent());
     }
 
     private static Explanation trace(Path file, CheckedHistory checked, Subject subject, List<Finding> findings) {
         HistoryIndex historyIndex = checked.history();
-        Trace trace = new Trace(subject, historyIndex);
+        CitedOperations cited = new CitedOperations(historyIndex, subject.partitionName(), findings);
+        Trace trace = new Trace(subject, historyIndex, cited);
         HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), trace);
         return new Explanation(
                 checked.verdict(),
                 subject.partitionName(),
                 LongStream.of(subject.sortedOffsets()).boxed().toList(),
                 values(historyIndex, subject),
-                RecordTimeline.merged(trace, historyIndex, subject),
+                cited.addedTo(RecordTimeline.merged(trace, historyIndex, subject)),
                 findings,
                 extents(checked.verdict(), subject),
                 List.of(),

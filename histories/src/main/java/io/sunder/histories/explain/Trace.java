@@ -36,6 +36,7 @@ final class Trace implements HistoryVisitor {
     private final ValueIds values;
     private final ClientNames clients;
     private final PollTrace polls;
+    private final CitedOperations cited;
     private final PositionTracker positions;
     private final List<TimelineEntry> stateChanges = new ArrayList<>();
     private final Sample sends = new Sample(MAX_SENDS, MAX_SENDS, "send events");
@@ -52,8 +53,9 @@ final class Trace implements HistoryVisitor {
     private long lastTime;
     private String lastState = "";
 
-    Trace(Subject subject, HistoryIndex history) {
+    Trace(Subject subject, HistoryIndex history, CitedOperations cited) {
         this.subject = subject;
+        this.cited = cited;
         this.values = history.values();
         this.clients = history.clients();
         this.usualAcks = history.contracts(subject.partitionName()).weakest().acks();
@@ -132,6 +134,7 @@ final class Trace implements HistoryVisitor {
         } else if (event.kind() == OperationKind.END_OFFSETS && event.type() == EventType.OK) {
             completedEndOffsets(event);
         }
+        cited.completed(event, operation);
         positions.completed(event, operation);
     }
 

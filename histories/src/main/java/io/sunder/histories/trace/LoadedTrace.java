@@ -1,5 +1,6 @@
 package io.sunder.histories.trace;
 
+import io.sunder.histories.history.Compression;
 import io.sunder.histories.history.HistoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +13,9 @@ record LoadedTrace(TraceFile.Fingerprint fingerprint, TraceSummary summary, List
     /** The largest trace to load, in uncompressed bytes. Its entries take about twice as much memory. */
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 64;
 
+    /** A compressed trace is usually more than this many times smaller than its text. */
+    private static final int COMPRESSION_RATIO = 10;
+
     /**
      * Starts to load a file. The result is empty if the trace is too large or malformed. It is then read as a stream,
      * which reports the error.
@@ -23,6 +27,9 @@ record LoadedTrace(TraceFile.Fingerprint fingerprint, TraceSummary summary, List
     }
 
     private static Optional<LoadedTrace> load(Path file) {
+        if (file.toFile().length() * (Compression.of(file) == Compression.PLAIN ? 1 : COMPRESSION_RATIO) > MAX_BYTES) {
+            return Optional.empty();
+        }
         List<TraceEntry> entries = new ArrayList<>();
         TraceReader reader = new TraceReader(file, Optional.of(entries::add));
         try {

@@ -7,6 +7,7 @@ import io.sunder.harness.io.files.Ownership;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.convert.HistoryImport;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryHeader;
@@ -70,7 +71,7 @@ public final class ReportFile {
                 .filter(file -> !Files.isDirectory(file))
                 .orElseThrow(() -> source.error(0, "is neither a history file nor a run directory"));
         ReportPreparation preparation = new ReportPreparation();
-        CheckedHistory checked = HistoryCheck.examine(source, preparation);
+        CheckedHistory checked = HistoryCheck.examine(source, HistoryIndex.withLoadedTrace(source), preparation);
         BrokerLogs logs = brokerLogs.isEmpty()
                 ? BrokerLogs.NONE
                 : BrokerLogs.read(

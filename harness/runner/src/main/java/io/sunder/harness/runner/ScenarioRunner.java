@@ -24,6 +24,7 @@ import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Findings;
@@ -169,7 +170,8 @@ public final class ScenarioRunner {
         console.progress("checking the history");
         return followUp() == FollowUp.NONE
                 ? HistoryCheck.examine(directory.history())
-                : HistoryCheck.examine(HistorySource.of(directory.history()), results);
+                : HistoryCheck.examine(
+                        HistorySource.of(directory.history()), HistoryIndex.of(directory.history()), results);
     }
 
     private void saveVerdict(RunDirectory directory, Verdict verdict) {

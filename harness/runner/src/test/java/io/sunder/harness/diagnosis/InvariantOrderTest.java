@@ -59,7 +59,8 @@ class InvariantOrderTest {
         Verdict changed = SyntheticRun.changed(verdict, findings, List.of());
 
         assertThat(Signatures.of(
-                        new CheckedHistory(changed, checked.history(), checked.trace(), List.of(), checked.locations()),
+                        new CheckedHistory(
+                                changed, checked.history(), checked.trace(), List.of(), List.of(), checked.locations()),
                         Optional.empty()))
                 .map(group -> group.signature().anomaly())
                 .containsExactly(AnomalyKind.DUPLICATE, first, second);

@@ -32,6 +32,7 @@ import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.history.read.OpenOperation;
 import io.sunder.histories.history.read.PartitionIds;
 import io.sunder.histories.history.read.ValueIds;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,6 +96,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private @Nullable FaultPeriods faultPeriods;
     private @Nullable VisibleTransactions visibleTransactions;
     private Requirements requirements;
+    private TraceFile trace = TraceFile.none();
     private boolean hasGaps;
     private Optional<String> valueMismatch = Optional.empty();
 
@@ -117,7 +119,24 @@ public final class HistoryIndex implements HistoryVisitor {
      * @throws io.sunder.histories.history.HistoryException if the history is missing, unreadable or malformed
      */
     public static HistoryIndex of(HistorySource source) {
-        return of(source.requirements(), index -> HistoryReader.read(source, index.partitionIds, index.values, index));
+        return of(source, TraceFile.of(source));
+    }
+
+    /** Like {@link #of(HistorySource)}, and meanwhile loads the trace; see {@link TraceFile#preloaded}. */
+    public static HistoryIndex withLoadedTrace(HistorySource source) {
+        return of(source, TraceFile.of(source).preloaded());
+    }
+
+    private static HistoryIndex of(HistorySource source, TraceFile trace) {
+        return of(source.requirements(), index -> {
+            index.trace = trace;
+            return HistoryReader.read(source, index.partitionIds, index.values, index);
+        });
+    }
+
+    /** Returns the trace next to the history's file. Nothing has verified that it belongs to the history. */
+    public TraceFile unverifiedTrace() {
+        return trace;
     }
 
     /** Builds an index from another source of events; {@code reading} must pass all events to the given index. */

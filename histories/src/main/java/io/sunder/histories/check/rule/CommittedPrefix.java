@@ -6,7 +6,6 @@ import io.sunder.histories.check.index.RowsByOffset;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.read.Event;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,10 +62,14 @@ public final class CommittedPrefix {
 
     /** Returns the first evidence that an offset was committed. */
     Optional<Commitment> first(long offset, Scope scope) {
-        return sources.computeIfAbsent(scope, this::index).stream()
-                .flatMap(source -> source.firstAbove(offset).stream())
-                .min(Comparator.comparingLong(RisingOffsets.Entry::event))
-                .map(entry -> new Commitment(entry.offset(), entry.event()));
+        Commitment first = null;
+        for (RisingOffsets source : sources.computeIfAbsent(scope, this::index)) {
+            RisingOffsets.Entry entry = source.firstAbove(offset).orElse(null);
+            if (entry != null && (first == null || entry.event() < first.event)) {
+                first = new Commitment(entry.offset(), entry.event());
+            }
+        }
+        return Optional.ofNullable(first);
     }
 
     /** Returns the index of the event of {@link #first}, or {@link EventIndex#NEVER}. */

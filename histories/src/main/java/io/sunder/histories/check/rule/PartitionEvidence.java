@@ -27,13 +27,34 @@ import java.util.stream.Stream;
  * <p>See {@code docs/contributing/contract/evidence.md#a-fault-alone-excuses-nothing} for a timeline.
  *
  * @param finalRead the final read, if it was complete
+ * @param finalEpochStarts the first record of each leader epoch in the final read, in order
  */
 public record PartitionEvidence(
         HistoryIndex history,
         PartitionIndex index,
         ContractTimeline contracts,
         PartitionTimeline timeline,
-        Optional<PartitionFinalRead> finalRead) {
+        Optional<PartitionFinalRead> finalRead,
+        List<PartitionIndex.EpochStart> finalEpochStarts) {
+    public PartitionEvidence(
+            HistoryIndex history,
+            PartitionIndex index,
+            ContractTimeline contracts,
+            PartitionTimeline timeline,
+            Optional<PartitionFinalRead> finalRead) {
+        this(
+                history,
+                index,
+                contracts,
+                timeline,
+                finalRead,
+                finalRead.stream()
+                        .flatMap(read -> index.epochStarts().stream()
+                                .filter(start ->
+                                        start.process() == read.process() && start.event() > read.requestEvent()))
+                        .toList());
+    }
+
     /** Returns the evidence for the partition with the given id. */
     public static PartitionEvidence of(HistoryIndex history, int partition) {
         PartitionIndex index = history.partition(partition);
@@ -114,22 +135,16 @@ public record PartitionEvidence(
         return row != Records.NONE && survived(row) ? OptionalInt.of(row) : OptionalInt.empty();
     }
 
-    /** Returns the first record of each leader epoch in the final read, in order. */
-    List<PartitionIndex.EpochStart> finalEpochStarts() {
-        return finalRead.stream()
-                .flatMap(read -> index.epochStarts().stream()
-                        .filter(start -> start.process() == read.process() && start.event() > read.requestEvent()))
-                .toList();
-    }
-
     /** Returns the leader epoch of the record that the final read returned at an offset, if it recorded one. */
     OptionalInt finalEpochAt(long offset) {
-        return survivorAt(offset).isPresent()
-                ? finalEpochStarts().stream()
-                        .filter(start -> start.offset() <= offset)
-                        .mapToInt(PartitionIndex.EpochStart::epoch)
-                        .reduce((earlier, later) -> later)
-                : OptionalInt.empty();
+        if (survivorAt(offset).isPresent()) {
+            for (PartitionIndex.EpochStart start : finalEpochStarts.reversed()) {
+                if (start.offset() <= offset) {
+                    return OptionalInt.of(start.epoch());
+                }
+            }
+        }
+        return OptionalInt.empty();
     }
 
     /**
@@ -143,9 +158,8 @@ public record PartitionEvidence(
     }
 
     private boolean wasRewrittenAfter(int row, long event) {
-        return survived(row)
-                && finalEpochAt(records().offset(row)).stream()
-                        .anyMatch(epoch -> event < timeline().laterEpochsNotBefore(epoch - 1));
+        OptionalInt epoch = survived(row) ? finalEpochAt(records().offset(row)) : OptionalInt.empty();
+        return epoch.isPresent() && event < timeline().laterEpochsNotBefore(epoch.getAsInt() - 1);
     }
 
     /**

@@ -115,8 +115,12 @@ public final class NodeTimeline {
 
     /** Returns whether the node was certainly dead or paused from one event through another. */
     public boolean wasStopped(int node, long fromEvent, long toEvent) {
-        return outages(node)
-                .anyMatch(outage -> outage.certainFromEvent < fromEvent && toEvent < outage.certainUntilEvent);
+        for (Outage outage : outages.getOrDefault(node, List.of())) {
+            if (outage.certainFromEvent < fromEvent && toEvent < outage.certainUntilEvent) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the periods for which {@link #wasStopped} holds, in order. */

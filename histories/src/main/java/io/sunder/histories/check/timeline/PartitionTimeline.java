@@ -236,9 +236,13 @@ public final class PartitionTimeline {
 
     /** Returns whether every ISR that a leader can have used between two events was smaller than a size. */
     public boolean allLeadersHadIsrBelow(int size, long fromEvent, long toEvent) {
-        return usedIsrs(fromEvent, toEvent)
-                .filter(used -> used.stream().allMatch(isr -> isr.size() < size))
-                .isPresent();
+        Optional<List<List<Integer>>> used = usedIsrs(fromEvent, toEvent);
+        for (List<Integer> isr : used.orElse(List.of())) {
+            if (isr.size() >= size) {
+                return false;
+            }
+        }
+        return used.isPresent();
     }
 
     /**

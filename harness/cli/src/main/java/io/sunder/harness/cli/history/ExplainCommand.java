@@ -143,7 +143,7 @@ public final class ExplainCommand implements Callable<Integer> {
         Query query = UsageException.wrapInvalid(this::query);
         HistorySource history = inputs.resolveOne(names).inFile();
         Path file = history.file().orElseThrow();
-        HistoryIndex index = HistoryIndex.of(HistorySource.of(file).requiring(history.requirements()));
+        HistoryIndex index = HistoryIndex.withLoadedTrace(HistorySource.of(file).requiring(history.requirements()));
         if (outage.isPresent()) {
             if (!explainOutage(file, index, outage.get())) {
                 throw new UsageException(history.name()
@@ -155,7 +155,7 @@ public final class ExplainCommand implements Callable<Integer> {
         }
         try {
             Explanation found = Explainer.explain(file, index, query, messages());
-            TraceFile trace = TraceBinding.bind(TraceFile.of(file), index);
+            TraceFile trace = TraceBinding.bind(index.unverifiedTrace(), index);
             Optional<Path> run = Optional.ofNullable(file.toAbsolutePath().getParent());
             Explanation explanation = found.withClues(Clues.of(found.verdict(), index, trace, run));
             if (json) {
