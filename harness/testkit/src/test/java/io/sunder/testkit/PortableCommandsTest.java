@@ -27,7 +27,10 @@ class PortableCommandsTest {
 
     @Test
     void theLauncherThePagesAndTheExamplesArePortable() throws IOException {
-        List<Path> files = new ArrayList<>(List.of(ROOT.resolve("sunder"), ROOT.resolve("docs/ci/nightly")));
+        List<Path> files = new ArrayList<>(List.of(
+                ROOT.resolve("sunder"),
+                ROOT.resolve("harness/distribution/build.sh"),
+                ROOT.resolve("docs/ci/nightly")));
         files.addAll(MarkdownLinksTest.pages(ROOT));
         try (Stream<Path> examples = Files.walk(ROOT.resolve("docs/examples"), 2)) {
             examples.filter(file -> file.toString().matches(".*\\.(sh|yaml)")).forEach(files::add);

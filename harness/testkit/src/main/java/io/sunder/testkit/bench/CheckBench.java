@@ -1,15 +1,10 @@
 package io.sunder.testkit.bench;
 
+import io.sunder.harness.cli.SampleHistory;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.convert.HistoryExport;
 import io.sunder.histories.convert.HistoryExport.ExportFormat;
-import io.sunder.histories.history.Contract;
-import io.sunder.histories.history.EventType;
-import io.sunder.histories.history.HistoryHeader;
-import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.read.HistorySource;
-import io.sunder.histories.history.write.HistoryRecorder;
-import io.sunder.histories.history.write.PolledRecords;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
@@ -78,7 +72,7 @@ public final class CheckBench {
             Path edn = settings.scratch().resolve("check-bench-" + events + ".edn");
             try {
                 if (!Files.exists(file)) {
-                    BenchHistory.write(file, events);
+                    SampleHistory.write(file, events);
                 }
                 if (!Files.exists(edn)) {
                     try (Writer text = Files.newBufferedWriter(edn)) {
@@ -233,69 +227,6 @@ public final class CheckBench {
                     .filter(line -> line.startsWith(PEAK))
                     .map(line -> Long.valueOf(line.replaceAll("\\D+", "")))
                     .findFirst();
-        }
-    }
-
-    /**
-     * Generates a valid history of any size. It has sends to four partitions, three consumers that read every record in
-     * polls of forty, and a final read. Ten of eleven events belong to sends, which are expensive to check.
-     */
-    public static final class BenchHistory {
-        private static final int PARTITIONS = 4;
-        private static final int READERS = 3;
-        private static final int BATCH = 10 * PARTITIONS;
-        private static final int POLLER = 100;
-        private static final long NANOS_PER_EVENT = 20_000;
-
-        private BenchHistory() {}
-
-        /** Writes a history with at least the given number of events, and not many more. */
-        public static void write(Path file, long events) {
-            long perBatch = 2L * BATCH + 2L * READERS + 2;
-            long sends = (events / perBatch + 1) * BATCH;
-            HistoryHeader header =
-                    new HistoryHeader("bench", 1, "none", Contract.strictest(), List.of(), Expectations.none());
-            long[] clock = {0};
-            try (HistoryRecorder recorder = HistoryRecorder.create(file, header, () -> clock[0] += NANOS_PER_EVENT)) {
-                PolledRecords records = new PolledRecords();
-                for (long i = 0; i < sends; i++) {
-                    int producer = (int) (i % PARTITIONS);
-                    String partition = "orders-" + producer;
-                    recorder.invokeSend(producer, partition, i);
-                    recorder.completeSend(EventType.OK, producer, partition, i / PARTITIONS, i, null);
-                    if ((i + 1) % BATCH == 0) {
-                        for (int reader = 0; reader < READERS; reader++) {
-                            poll(recorder, records, POLLER + reader, i);
-                        }
-                    }
-                }
-                finalRead(recorder, records, sends);
-            }
-        }
-
-        /** Records a poll of the batch of values that ends with {@code last}. */
-        private static void poll(HistoryRecorder recorder, PolledRecords records, int process, long last) {
-            records.clear();
-            for (int k = 0; k < PARTITIONS; k++) {
-                for (long i = last - BATCH + 1 + k; i <= last; i += PARTITIONS) {
-                    records.add("orders-" + i % PARTITIONS, i / PARTITIONS, i);
-                }
-            }
-            recorder.invokePoll(process);
-            recorder.okPoll(process, records);
-        }
-
-        private static void finalRead(HistoryRecorder recorder, PolledRecords records, long sends) {
-            int process = POLLER + READERS;
-            List<String> partitions = List.of("orders-0", "orders-1", "orders-2", "orders-3");
-            long end = sends / PARTITIONS;
-            recorder.invokeEndOffsets(process, partitions);
-            recorder.okEndOffsets(process, Map.of("orders-0", end, "orders-1", end, "orders-2", end, "orders-3", end));
-            recorder.assign(EventType.INVOKE, process, partitions, true, null);
-            recorder.assign(EventType.OK, process, partitions, true, null);
-            for (long last = BATCH - 1; last < sends; last += BATCH) {
-                poll(recorder, records, process, last);
-            }
         }
     }
 }

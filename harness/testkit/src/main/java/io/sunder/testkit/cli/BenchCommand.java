@@ -1,5 +1,6 @@
 package io.sunder.testkit.cli;
 
+import io.sunder.harness.cli.SampleHistory;
 import io.sunder.harness.cli.Subcommand;
 import io.sunder.harness.cli.option.Converters;
 import io.sunder.harness.cli.option.ExitCode;
@@ -85,7 +86,7 @@ public final class BenchCommand implements Subcommand {
         if (Files.isRegularFile(file)) {
             throw new UsageException(file + " already exists");
         }
-        CheckBench.BenchHistory.write(file, events);
+        SampleHistory.write(file, events);
         return ExitCode.VALID;
     }
 }

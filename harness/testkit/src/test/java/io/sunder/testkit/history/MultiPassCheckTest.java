@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.cli.SampleHistory;
 import io.sunder.histories.Histories;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.MultiPassCheck;
@@ -13,7 +14,6 @@ import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
-import io.sunder.testkit.bench.CheckBench;
 import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
 import io.sunder.testkit.reference.HistoryFuzzer;
 import java.nio.file.Files;
@@ -131,7 +131,7 @@ class MultiPassCheckTest {
     @Test
     void aPassTakesAsManyPartitionsAsFitAndLeavesNoFiles() throws Exception {
         Path file = folder.resolve("blocks.jsonl.zst");
-        CheckBench.BenchHistory.write(file, 160_000);
+        SampleHistory.write(file, 160_000);
         assertEquals(HistoryCheck.check(file), inTurns(file, 2_400_000));
         assertEquals(2, turns.size());
         assertEquals(1, folder.toFile().list().length);

@@ -93,12 +93,6 @@ public final class CheckCommand implements Callable<Integer> {
     @Mixin
     private SharedOptions.Scratch scratch = new SharedOptions.Scratch();
 
-    @Option(
-            names = "--warm-up",
-            hidden = true,
-            description = "Exit with 0 whatever the verdict. The launcher uses this to create its class data archive.")
-    private boolean warmUp;
-
     @Mixin
     private VerbosityOptions verbosity = new VerbosityOptions();
 
@@ -120,7 +114,7 @@ public final class CheckCommand implements Callable<Integer> {
             StandardOutput.console().verbatim(new ResultTable("history", rows).text());
             System.out.println(total(codes));
         }
-        return warmUp ? ExitCode.VALID : codes.stream().reduce(ExitCode.VALID, ExitCode::worse);
+        return codes.stream().reduce(ExitCode.VALID, ExitCode::worse);
     }
 
     private static String total(List<Integer> codes) {
