@@ -81,6 +81,10 @@ public abstract class Workload {
             "metadata-rate",
             1_000,
             "keys per second to create in the [cluster's metadata](../extensions/kafka-faults/README.md#the-metadata-workload); default: none");
+    public static final Setting<Integer> IDLE_PARTITIONS = Setting.numberOrNone(
+            "idle-partitions",
+            1_000,
+            "partitions that no client uses, led by the brokers in turn and fetched by all others; default: none");
     public static final Setting<String> CLIENT = Setting.text(
             "client",
             "java",
@@ -112,6 +116,7 @@ public abstract class Workload {
             TOMBSTONE_PERCENT,
             SENDS_PER_FLUSH,
             METADATA_RATE,
+            IDLE_PARTITIONS,
             CLIENT_GROUPS);
 
     private final String name;

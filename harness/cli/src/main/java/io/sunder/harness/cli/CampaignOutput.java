@@ -147,7 +147,7 @@ public final class CampaignOutput implements ResultListener {
         console.print("");
         report.tested().forEach(line -> console.print("tested     " + line));
         report.remarks().forEach(console::print);
-        console.print("\n" + report.table().text());
+        console.print("\n" + report.groupedTable().text());
         FindingSummary findings = report.findings();
         List<String> lines = console.isVerbose() ? findings.lines() : findings.briefLines();
         if (!lines.isEmpty()) {

@@ -8,6 +8,7 @@ import io.sunder.harness.run.part.AgedTransactionalIds;
 import io.sunder.harness.run.part.BrokerComparison;
 import io.sunder.harness.run.part.CoordinatorQueries;
 import io.sunder.harness.run.part.ExternalFinalRead;
+import io.sunder.harness.run.part.IdlePartitions;
 import io.sunder.harness.run.phase.ActiveRun;
 import io.sunder.harness.run.phase.RunPart;
 import io.sunder.harness.run.phase.RunPartProvider;
@@ -27,6 +28,7 @@ final class RunParts implements RunPart {
                     Stream.of(
                             new CoordinatorQueries.Part(),
                             new AgedTransactionalIds.Part(),
+                            new IdlePartitions(),
                             new ExternalFinalRead.Part(),
                             new BrokerComparison.Part()))
             .toList();

@@ -53,6 +53,7 @@ public record ResultLine(
         Optional<Origin> origin,
         @OmittedIfEmpty List<Guarantee> inapplicable,
         OptionalLong outageMs,
+        @OmittedIfEmpty boolean outageUntilHeal,
         OptionalLong p99Ms,
         @OmittedIfEmpty List<FollowerResult> followers) {
 
@@ -124,6 +125,7 @@ public record ResultLine(
                 found.origin(),
                 List.copyOf(result.outcome().checked().inapplicable()),
                 figures.outageMs(),
+                figures.outageUntilHeal(),
                 figures.p99Ms(),
                 figures.followers()));
         if (!result.liveness().equals(Liveness.OK)) {
@@ -179,7 +181,7 @@ public record ResultLine(
                 GuaranteesJson.read(json),
                 ProvenanceJson.read(json),
                 Set.copyOf(inapplicable),
-                new RunFigures(outageMs, p99Ms, followers));
+                new RunFigures(outageMs, outageUntilHeal, p99Ms, followers));
         return failed ? new RunOutcome.HarnessError(checked) : checked;
     }
 

@@ -5,11 +5,14 @@ import io.sunder.harness.extension.BundledExtensions;
 import io.sunder.harness.extension.Extension;
 import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.scenario.MatrixCell;
+import io.sunder.harness.scenario.MatrixCell.Coordinates;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.histories.history.Suggestion;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** A set of scenarios that say what fails, and pin no setting. */
@@ -30,6 +33,14 @@ public interface Suite {
      */
     record Scenarios(List<MatrixCell> cells, List<String> notes, List<String> untested) {}
 
+    /** Lets rows share one row if they have the same outcome, and differ only in the value of one key. */
+    interface Grouping {
+        String key();
+
+        /** Describes exactly some of all values, in phrases of which the first covers the most. */
+        List<String> describe(Set<String> some, Set<String> all);
+    }
+
     String name();
 
     /** Returns one line for {@code sunder list}. */
@@ -41,6 +52,11 @@ public interface Suite {
      * @param options compiles a generated document with the user's options
      */
     Scenarios scenarios(List<Path> files, Function<ScenarioDocument, Scenario> options);
+
+    /** Returns how the table groups the rows whose {@linkplain Coordinates#scenario scenario} is this suite's name. */
+    default Optional<Grouping> grouping() {
+        return Optional.empty();
+    }
 
     /** Returns the suites of all extensions. */
     static List<Suite> all() {

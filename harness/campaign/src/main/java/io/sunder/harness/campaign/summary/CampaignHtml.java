@@ -49,9 +49,8 @@ public final class CampaignHtml {
         model.put(
                 "moreReasons", unexpected.size() > MAX_REASONS ? List.of(unexpected.size() - MAX_REASONS) : List.of());
         model.put("remarks", report.notes());
-        ResultTable table = report.table();
-        model.put("table", table.html());
-        model.put("matrices", MatrixCharts.of(table));
+        model.put("table", report.groupedTable().html());
+        model.put("matrices", MatrixCharts.of(report.table()));
         model.put("findings", findings(report));
         model.put("grid", CampaignTrend.grid(trend.all()));
         model.put("unexpected", runModels(report, unexpected.stream()));

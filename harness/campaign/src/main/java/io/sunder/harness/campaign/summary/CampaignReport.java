@@ -15,11 +15,11 @@ import io.sunder.histories.verdict.Printable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -223,16 +223,32 @@ public record CampaignReport(
 
     /** Returns the table, with a row for each planned scenario, even if it has not run. */
     public ResultTable table() {
-        Map<String, Integer> planned = new LinkedHashMap<>();
-        plan.entries().forEach(key -> planned.merge(key.scenario(), 1, Integer::sum));
-        results.forEach(result -> planned.putIfAbsent(result.key().scenario(), 0));
-        List<RunSummary> counted = counted();
-        List<ResultRow> rows = new ArrayList<>();
-        planned.forEach((name, runs) -> rows.add(ResultRow.of(
-                ScenarioResults.of(name, results),
-                plan.cells().getOrDefault(name, new Coordinates(name, Map.of())),
-                ScenarioResults.of(name, counted).results(),
-                runs)));
-        return new ResultTable("scenario", rows);
+        return new ResultTable(
+                "scenario",
+                Stream.concat(plan.entries().stream(), results.stream().map(RunSummary::key))
+                        .map(RunKey::scenario)
+                        .distinct()
+                        .map(name ->
+                                row(List.of(name), plan.cells().getOrDefault(name, new Coordinates(name, Map.of()))))
+                        .toList());
+    }
+
+    /** Returns the table that people read, in which the rows of a suite may be {@linkplain OutcomeGroups grouped}. */
+    public ResultTable groupedTable() {
+        return OutcomeGroups.of(table(), plan, this::row);
+    }
+
+    private ResultRow row(List<String> scenarios, Coordinates cell) {
+        Set<String> names = Set.copyOf(scenarios);
+        Predicate<RunKey> own = key -> names.contains(key.scenario());
+        return ResultRow.of(
+                new ScenarioResults(
+                        scenarios.getFirst(),
+                        results.stream()
+                                .filter(result -> own.test(result.key()))
+                                .toList()),
+                cell,
+                counted().stream().filter(result -> own.test(result.key())).toList(),
+                (int) plan.entries().stream().filter(own).count());
     }
 }

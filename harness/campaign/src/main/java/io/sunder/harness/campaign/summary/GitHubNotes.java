@@ -50,7 +50,7 @@ public final class GitHubNotes {
                 "## Sunder campaign\n\n" + report.decision().firstLine().indent(4) + "\n"
                         + report.damage()
                                 .map(damage -> "> [!WARNING]\n> " + damage + "\n\n")
-                                .orElse("") + report.table().markdown() + "\n\n");
+                                .orElse("") + report.groupedTable().markdown() + "\n\n");
         text.append(report.findings().markdown());
         List<RunSummary> unexpected = report.unexpected();
         // Markdown renders indented lines as code, so they need no escaping.

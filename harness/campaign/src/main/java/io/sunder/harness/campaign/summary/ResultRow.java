@@ -29,6 +29,8 @@ public final class ResultRow {
     /** The number of planned runs without a result. */
     final int notRun;
 
+    final List<Checked> checked;
+
     private final Decision decision;
     private final List<Result> results;
     private final Map<Measure, Figure> figures = new EnumMap<>(Measure.class);
@@ -41,6 +43,7 @@ public final class ResultRow {
         this.decision = decision;
         this.results = results;
         this.notRun = notRun;
+        this.checked = runs;
         Stream.of(Measure.values()).forEach(measure -> figures.put(measure, measure.worstOf(runs)));
         runs.forEach(run -> run.violations().forEach((kind, count) -> violations.merge(kind, count, Long::sum)));
     }

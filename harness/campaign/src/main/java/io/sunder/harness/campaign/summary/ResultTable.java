@@ -20,8 +20,9 @@ import org.apache.commons.lang3.StringUtils;
  * Measure}.
  *
  * @param subject what a row is, such as {@code scenario}
+ * @param notes lines that follow the table
  */
-public record ResultTable(String subject, List<ResultRow> rows) {
+public record ResultTable(String subject, List<ResultRow> rows, List<String> notes) {
     /** The name of the CSV file in a campaign's directory. */
     public static final String FILE = "summary-table.csv";
 
@@ -45,6 +46,11 @@ public record ResultTable(String subject, List<ResultRow> rows) {
 
     public ResultTable {
         rows = List.copyOf(rows);
+        notes = List.copyOf(notes);
+    }
+
+    public ResultTable(String subject, List<ResultRow> rows) {
+        this(subject, rows, List.of());
     }
 
     private List<String> keys() {
@@ -108,7 +114,7 @@ public record ResultTable(String subject, List<ResultRow> rows) {
                     .toList());
         }
         List<String> lines = lines(padded, texts -> String.join("  ", texts).stripTrailing());
-        return (String.join("\n", lines) + "\n" + legend()).stripTrailing();
+        return (String.join("\n", lines) + "\n" + legend() + "\n\n" + String.join("\n", notes)).stripTrailing();
     }
 
     /** Returns the table in GitHub's Markdown, where a backslash makes any punctuation literal. */
@@ -124,7 +130,8 @@ public record ResultTable(String subject, List<ResultRow> rows) {
                 columns.stream()
                         .map(column -> column.style == Style.FIGURE ? "---:" : "---")
                         .collect(Collectors.joining("|", "|", "|")));
-        return (String.join("\n", lines) + "\n\n" + legend()).stripTrailing();
+        String list = notes.stream().map(note -> "- " + note + "\n").collect(Collectors.joining());
+        return (String.join("\n", lines) + "\n\n" + legend() + "\n\n" + list).stripTrailing();
     }
 
     private List<String> lines(List<List<String>> columns, Function<List<String>, String> join) {
@@ -141,19 +148,20 @@ public record ResultTable(String subject, List<ResultRow> rows) {
         List<Column> columns = columns(true);
         return Map.of(
                 "headings",
-                        columns.stream()
-                                .map(column -> cell(column, column.heading))
-                                .toList(),
+                columns.stream().map(column -> cell(column, column.heading)).toList(),
                 "rows",
-                        rows.stream()
-                                .map(row -> Map.of(
-                                        "tone", row.tone(),
-                                        "cells",
-                                                columns.stream()
-                                                        .map(column -> cell(column, column.content.apply(row)))
-                                                        .toList()))
-                                .toList(),
-                "legend", legend());
+                rows.stream()
+                        .map(row -> Map.of(
+                                "tone", row.tone(),
+                                "cells",
+                                        columns.stream()
+                                                .map(column -> cell(column, column.content.apply(row)))
+                                                .toList()))
+                        .toList(),
+                "legend",
+                legend(),
+                "notes",
+                notes);
     }
 
     private static Map<String, Object> cell(Column column, String text) {

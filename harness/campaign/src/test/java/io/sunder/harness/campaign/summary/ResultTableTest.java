@@ -76,7 +76,7 @@ class ResultTableTest {
                 guarantees,
                 Optional.empty(),
                 Set.of(),
-                new RunFigures(OptionalLong.of(outageMs), OptionalLong.of(12), List.of(follower)));
+                new RunFigures(OptionalLong.of(outageMs), outageMs > 5000, OptionalLong.of(12), List.of(follower)));
         add(ResultLine.fromJson(ResultLine.toJson(RunSummary.of(new RunKey(scenario, planned.size()), outcome, ""))));
     }
 

@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
  * @param flow the affected direction across the partition, regardless of which side opened the connection
  * @param links the links that may be affected
  * @param clientGroups the client groups on the side of the nodes; with any, all other clients are on the other side
+ * @param other the nodes on the other side, if not all others are; the rest then reach both sides
  */
 public record NetworkPartitionFault(
         Shape shape,
@@ -46,7 +48,8 @@ public record NetworkPartitionFault(
         boolean clients,
         Flow flow,
         LinkGroup links,
-        List<String> clientGroups)
+        List<String> clientGroups,
+        Optional<Selector> other)
         implements Fault {
     private static final KeySyntax DIRECTION = key(
                     "direction",
@@ -72,11 +75,12 @@ public record NetworkPartitionFault(
     private static final FaultKind HALVES = FaultKind.of(
                     "halves",
                     "blocks all links between two groups of nodes",
-                    "{side: [1, 101], effect: stall, direction: out, links: controller}",
+                    "{side: [1, 101], other: [2, 3], effect: stall, direction: out, links: controller}",
                     MappingSyntax.withShorthand(
                             key("side", NameSyntax.SIDE, "The nodes and client groups on one side.")
                                     .required()
                                     .withSynonyms("nodes"),
+                            key("other", NameSyntax.NODES, "The nodes on the other side. By default, all others are."),
                             LinkEffects.PARTITION_EFFECT,
                             DIRECTION,
                             LinkGroup.PARTITIONED),
@@ -109,13 +113,14 @@ public record NetworkPartitionFault(
     /** Creates a fault without client groups on its side. */
     public NetworkPartitionFault(
             Shape shape, Selector group, LinkEffect effect, boolean clients, Flow flow, LinkGroup links) {
-        this(shape, group, effect, clients, flow, links, List.of());
+        this(shape, group, effect, clients, flow, links, List.of(), Optional.empty());
     }
 
     /** Returns a fault that separates some nodes and client groups from all other nodes and clients. */
     public static NetworkPartitionFault split(Selector nodes, List<String> clientGroups, LinkEffect effect) {
         Selector side = new Selector.All(nodes.parts());
-        return new NetworkPartitionFault(Shape.HALVES, side, effect, false, Flow.BOTH, LinkGroup.NODES, clientGroups);
+        return new NetworkPartitionFault(
+                Shape.HALVES, side, effect, false, Flow.BOTH, LinkGroup.NODES, clientGroups, Optional.empty());
     }
 
     /** Returns a fault that isolates nodes from all other nodes in both directions. */
@@ -148,7 +153,8 @@ public record NetworkPartitionFault(
         if (flow != Flow.BOTH) {
             LinkEffects.requireOneWay(effect, entries);
         }
-        return new NetworkPartitionFault(shape, group, effect, clients, flow, links, clientGroups);
+        Optional<Selector> other = shape == Shape.HALVES ? entries.find("other").map(names::nodes) : Optional.empty();
+        return new NetworkPartitionFault(shape, group, effect, clients, flow, links, clientGroups, other);
     }
 
     @Override
@@ -169,18 +175,27 @@ public record NetworkPartitionFault(
                                         clientGroups.stream().map(NameSyntax::clientGroup))
                                 .toList());
         return YamlMapping.of(
-                "node", nodes.filter(any -> shape == Shape.ISOLATE),
-                "side", nodes.filter(any -> shape == Shape.HALVES),
-                "effect", effect.kind(),
-                "clients", YamlMapping.unless(false, clients),
-                "direction", YamlMapping.unless(Flow.BOTH, flow),
-                "links", YamlMapping.unless(LinkGroup.NODES, links));
+                "node",
+                nodes.filter(any -> shape == Shape.ISOLATE),
+                "side",
+                nodes.filter(any -> shape == Shape.HALVES),
+                "other",
+                other.map(Selector::yaml),
+                "effect",
+                effect.kind(),
+                "clients",
+                YamlMapping.unless(false, clients),
+                "direction",
+                YamlMapping.unless(Flow.BOTH, flow),
+                "links",
+                YamlMapping.unless(LinkGroup.NODES, links));
     }
 
     @Override
     public Fault mapSelectors(UnaryOperator<Selector> replacement) {
         Selector nodes = hasNodes() ? replacement.apply(group) : group;
-        return new NetworkPartitionFault(shape, nodes, effect, clients, flow, links, clientGroups);
+        return new NetworkPartitionFault(
+                shape, nodes, effect, clients, flow, links, clientGroups, other.map(replacement));
     }
 
     private boolean hasNodes() {
@@ -191,11 +206,14 @@ public record NetworkPartitionFault(
     public Optional<Fault> onClientLinks() {
         if (links == LinkGroup.CLIENT || !hasNodes()) {
             return Optional.of(this);
+        } else if (other.isPresent()) {
+            return Optional.empty();
         }
         return Optional.of(
                 clientGroups.isEmpty()
                         ? new NetworkPartitionFault(Shape.ISOLATE, group, effect, true, flow, LinkGroup.NODES)
-                        : new NetworkPartitionFault(shape, group, effect, false, flow, LinkGroup.CLIENT, clientGroups));
+                        : new NetworkPartitionFault(
+                                shape, group, effect, false, flow, LinkGroup.CLIENT, clientGroups, other));
     }
 
     /** The group of {@code halves} is not unreachable: it may be the majority, which continues to work. */
@@ -214,13 +232,17 @@ public record NetworkPartitionFault(
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         Set<String> inside = new HashSet<>(context.machines(group));
         clientGroups.stream().map(ClientGroupNames::end).forEach(inside::add);
+        Optional<Set<String>> opposite = other.map(context::machines);
+        BiPredicate<String, String> across = (own, far) -> inside.contains(own)
+                && !inside.contains(far)
+                && opposite.map(ends -> ends.contains(far)).orElse(true);
         boolean onClients = clients || !clientGroups.isEmpty();
         return LinkInjection.networkPartition(
                 context,
                 (receiver, sender) -> switch (flow) {
-                    case IN -> inside.contains(receiver) && !inside.contains(sender);
-                    case OUT -> !inside.contains(receiver) && inside.contains(sender);
-                    case BOTH -> inside.contains(receiver) != inside.contains(sender);
+                    case IN -> across.test(receiver, sender);
+                    case OUT -> across.test(sender, receiver);
+                    case BOTH -> across.test(receiver, sender) || across.test(sender, receiver);
                 },
                 link -> links.contains(link) || (onClients && LinkGroup.CLIENT.contains(link)),
                 effect);

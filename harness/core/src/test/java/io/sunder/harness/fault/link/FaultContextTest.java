@@ -155,6 +155,8 @@ class FaultContextTest {
             isolate: {node: 1, links: fetch, direction: in}  | 1>2 response, 1>3 response, 2>1 request, 3>1 request
             isolate: {node: 1, links: fetch, direction: out} | 1>2 request, 1>3 request, 2>1 response, 3>1 response
             isolate: {node: 1, links: fetch}                 | 1>2 both, 1>3 both, 2>1 both, 3>1 both
+            halves: {side: 1, other: 2}                      | 1>2 both, 2>1 both
+            halves: {side: 1, other: [2, controller], direction: in} | 1>101 response, 1>2 response, 2>1 request
             halves: {side: controller, direction: out}       | 1>101 response, 2>101 response, 3>101 response
             cut: {links: controller, direction: response}    | 1>101 response, 2>101 response, 3>101 response
             """)

@@ -30,7 +30,10 @@ public final class AssessExtension implements InitCommand.Importer, Configuratio
 
     @Override
     public List<Suite> suites() {
-        return List.of(new StandardSuite());
+        return List.of(
+                new StandardSuite(),
+                new PartitionSuite("partitions", false),
+                new PartitionSuite("all-partitions", true));
     }
 
     @Override

@@ -49,7 +49,7 @@ final class FailureScenario {
     private static final Duration REPLACEMENT_TIME = Duration.ofSeconds(12);
 
     /** The longest time that a fault is extended, for a configuration with long timeouts. */
-    private static final Duration MAX_EXTENSION = Duration.ofMinutes(15);
+    static final Duration MAX_EXTENSION = Duration.ofMinutes(15);
 
     private final Trial trial;
     private final Failure failure;
@@ -306,14 +306,13 @@ final class FailureScenario {
                 .toList();
     }
 
-    /**
-     * Returns the settings that have no effect because of the run itself: the nodes' defaults that its topics replace.
-     * A failure with clients of its own leaves the check of all settings to the other failures.
-     */
+    /** A failure with clients of its own leaves the check of all settings to the other failures. */
     private List<String> unchecked() {
-        if (failure.aim().isPresent()) {
-            return UncheckedSettings.ALL.patterns();
-        }
+        return failure.aim().isPresent() ? UncheckedSettings.ALL.patterns() : replacedDefaults(base);
+    }
+
+    /** Returns the settings that have no effect because of the run itself: the defaults that its topics replace. */
+    static List<String> replacedDefaults(Scenario base) {
         return base.cluster().properties().keySet().stream()
                 .map(ClusterSpec::name)
                 .filter(name -> List.of(TopicSpec.DEFAULT_REPLICAS, TopicSpec.DEFAULT_PARTITIONS)

@@ -1,8 +1,15 @@
 package io.sunder.extension.assess;
 
+import io.sunder.harness.broker.KafkaConfiguration;
+import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.scenario.ClusterSettings;
+import io.sunder.harness.scenario.Defaults;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
+import java.util.Objects;
 
 /**
  * By how much a configuration's timeouts exceed Kafka's defaults. The standard failures are written for the defaults,
@@ -22,13 +29,49 @@ record Timeouts(Duration failover, Duration replicaLag, Duration request) {
      */
     private static final double LATE_CHECK = 1.5;
 
+    private static final String REQUEST_TIMEOUT = "request.timeout.ms";
+
     static Timeouts of(Settings settings) {
         return new Timeouts(
                 millis(settings.nodeExcess("broker.session.timeout.ms"))
                         .plus(millis(LATE_CHECK * settings.nodeExcess("controller.quorum.fetch.timeout.ms")))
                         .plus(millis(settings.nodeExcess("controller.quorum.election.timeout.ms"))),
                 millis(LATE_CHECK * settings.nodeExcess("replica.lag.time.max.ms")),
-                millis((double) settings.producerExcess("request.timeout.ms")));
+                millis((double) settings.producerExcess(REQUEST_TIMEOUT)));
+    }
+
+    /** Returns the time in which the controller fences a broker of a cluster. */
+    static Duration fencing(Scenario cluster) {
+        return millis(ofNodes(cluster, "broker.session.timeout.ms"));
+    }
+
+    /**
+     * Returns the time in which a leader is replaced, its successor removes its followers from the ISR, and a producer
+     * with Kafka's or its own timeout gives up on the old leader.
+     */
+    static Duration reaction(Scenario cluster) {
+        boolean waits = cluster.cluster().defaults() == Defaults.KAFKA
+                || cluster.workload().get(Workload.PRODUCER).containsKey(REQUEST_TIMEOUT);
+        long request = waits ? Long.parseLong(new Settings(cluster).ofProducer(REQUEST_TIMEOUT)) : 0;
+        return fencing(cluster)
+                .plus(millis(Math.max((double) request, LATE_CHECK * ofNodes(cluster, "replica.lag.time.max.ms"))));
+    }
+
+    /** Returns the highest value of any node, which may be the default that the scenario has chosen. */
+    private static long ofNodes(Scenario scenario, String name) {
+        ClusterSettings cluster = scenario.cluster();
+        String byDefault = (cluster.defaults() == Defaults.KAFKA
+                        ? KafkaConfiguration.kafkaDefaults()
+                        : KafkaConfiguration.tuning(cluster.brokers()))
+                .get(name);
+        return cluster.properties().entrySet().stream()
+                .filter(property -> ClusterSpec.name(property.getKey()).equals(name))
+                .mapToLong(property -> Long.parseLong(property.getValue().strip()))
+                .reduce(
+                        Long.parseLong(cluster.properties()
+                                .getOrDefault(name, Objects.requireNonNull(byDefault))
+                                .strip()),
+                        Math::max);
     }
 
     private static Duration millis(double excess) {

@@ -49,7 +49,7 @@ record Trial(Failure failure, Configuration configuration, boolean namesTopic, O
                 .orElse(configuration);
     }
 
-    private static Configuration only(TopicSpec topic, Configuration configuration) {
+    static Configuration only(TopicSpec topic, Configuration configuration) {
         Scenario all = configuration.scenario();
         int rate =
                 -Math.floorDiv(-all.workload().get(Workload.RATE), all.topics().size());

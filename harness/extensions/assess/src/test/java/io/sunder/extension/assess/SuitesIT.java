@@ -87,6 +87,23 @@ class SuitesIT {
         assertAllPass(run("standard", ".*", files("", "acks=all")));
     }
 
+    @Test
+    void partitionsPassesWhereNoClientUsesTheBlockedLinkAndWhereTheLeaderDies() throws InterruptedException {
+        assertAllPass(run("partitions", "cut_(AB|LA_LB|LC_AB)(_kill)?", List.of()));
+    }
+
+    @Test
+    void partitionsLosesRecordsWithAMinimumIsrOfOneAndUncleanElections() throws IOException, InterruptedException {
+        List<Path> files = files("min.insync.replicas=1 unclean.leader.election.enable=true", "acks=all");
+
+        assertThat(run("partitions", "cut_LA_LB_kill", files)
+                        .getFirst()
+                        .guarantees()
+                        .records()
+                        .lost())
+                .isPositive();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "leader-cut-off, '', acks=1",

@@ -55,6 +55,8 @@ class SuitesTest {
             standard | "brokers: 5\\ncontrollers: 3\\ntopics: [{name: paid}, {name: b, replication-factor: 2}]" | 22
             standard | "brokers: 3\\nproperties: {process.roles: 'broker,controller'}\\nworkload: {name: group}" | 11
             standard | "brokers: 2\\ntopics: [{name: paid, replication-factor: 1}]" | 5
+            partitions | "brokers: 5\\ncontrollers: 3\\ntopics: [{name: paid}, {name: b, replication-factor: 2}]" | 116
+            partitions | "brokers: 1\\nproperties: {process.roles: 'broker,controller'}" | 2
             """)
     void fitsTheUsersCluster(String suite, String configuration, int count) throws IOException {
         List<Scenario> all = scenarios(work(suite, configuration.translateEscapes()));
@@ -109,6 +111,20 @@ class SuitesTest {
                         .firstLine()
                         .contains("--from"))
                 .isEqualTo(says);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            "brokers: 3" | 6500
+            "defaults: kafka" | 57000
+            "properties: {broker.session.timeout.ms@101: 20000}" | 24500
+            "workload: {producer: {request.timeout.ms: 15000}}" | 20000
+            """)
+    void aPartitionOutlastsTheTimeouts(String configuration, long ms) throws IOException {
+        Scenario first =
+                work("partitions", configuration).cells().getFirst().document().compile();
+
+        assertThat(first.schedule().plannedTime()).hasMillis(ms);
     }
 
     @Test
