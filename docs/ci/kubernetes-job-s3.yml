@@ -1,5 +1,5 @@
 # Tests your configuration in ten pods, with the results in an S3 bucket.
-# Put your own settings or scenarios into these ConfigMaps, and name them in WORK below. kubectl skips subdirectories.
+# Put your own settings or scenarios into these ConfigMaps, which a run then uses. kubectl skips subdirectories.
 #   kubectl create configmap sunder-from --from-file=server.properties --from-file=producer.properties
 #   kubectl create configmap sunder-scenarios --from-file=scenarios/
 # The secret holds the destination and the rclone settings:
@@ -35,6 +35,8 @@ spec:
           args:
             - |
               shard=$((JOB_COMPLETION_INDEX + 1))
+              case $WORK in */scenarios*) ;; run*) [ -z "$(ls /scenarios)" ] || WORK="$WORK /scenarios" ;; esac
+              case $WORK in */from*) ;; run*) [ -z "$(ls /from)" ] || WORK="$WORK --from /from/*" ;; esac
               sunder $WORK --shard "$shard/$SHARDS" --folder "/results/$shard"
               code=$?
               # Upload any results that exist, especially those of a failure.
@@ -42,7 +44,6 @@ spec:
           env:
             - name: SHARDS
               value: "10"
-            # To test your own settings, add "--from /from/*". To run scenarios of your own, add "/scenarios" after "run".
             # Add --target to test every scenario on one build. For a hunt, see docs/reference/campaigns.md.
             - name: WORK
               value: run --suite standard --trust --seeds 1..20 --budget 2h

@@ -59,7 +59,7 @@ public final class FollowerText {
         }
         for (List<FollowerResult> group : groups.subList(0, Math.min(MAX_EXPLAINED, groups.size()))) {
             FollowerResult worst = group.getFirst();
-            if (!gotNothing(worst) || isFlapping(worst)) {
+            if (isFlapping(worst) || !(gotNothing(worst) || wasBrieflyLimited(worst))) {
                 story(group, isFlapping(worst)).ifPresent(lines::add);
             }
         }
@@ -68,6 +68,11 @@ public final class FollowerText {
         }
         lines.addAll(followers.missing());
         return lines;
+    }
+
+    private static boolean wasBrieflyLimited(FollowerResult result) {
+        return !result.bottlenecks().isEmpty()
+                && result.bottlenecks().stream().allMatch(limit -> limit.toMs() - limit.fromMs() < 1_000);
     }
 
     /** Returns a row for each follower, and all {@link #sentences}. */

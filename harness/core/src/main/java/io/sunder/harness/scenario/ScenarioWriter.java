@@ -78,8 +78,8 @@ public final class ScenarioWriter {
 
     /**
      * Returns what a scenario tests, including its secrets, by paths such as {@code workload.rate}. A value that is not
-     * a scalar is JSON. Omits the description, the seed and the target, and also the directories of an application and
-     * of jars, which may differ between machines.
+     * a scalar is JSON. Omits the description, the seed and the target, and also the directory of an application and
+     * the working directory in the path of a jar, which may differ between machines.
      */
     public static Map<String, String> settings(Scenario scenario) {
         Map<String, Object> entries = entries(scenario);

@@ -41,7 +41,7 @@ final class ContainerSetup {
     private static final String PROPERTIES = HOME + "/server.properties";
     private static final String LAUNCHER = "launcher.jar";
 
-    /** The jar of the remote store. The JVM ignores this entry of the class path if the file does not exist. */
+    /** The directory with the scenario's jars and that of the remote store. */
     private static final String PLUGINS = "plugins";
 
     private static final String SCRIPT = "start.sh";

@@ -75,6 +75,14 @@ class FromFilesTest {
     }
 
     @Test
+    void aScenarioAmongTheFilesIsRefused() throws IOException {
+        write("mine.yaml", "workload: {producer: {acks: 1}}\nfaults: [{kill: 1, restart-after: 1s}]\n");
+
+        assertThatThrownBy(() -> compile("from: [kafka.yaml, mine.yaml]"))
+                .hasMessageContaining("name it before --from");
+    }
+
+    @Test
     void eachJobReadsTheFilesOnce() throws IOException {
         Overrides job = option();
         Scenario before = job.parse("a", "name: a");

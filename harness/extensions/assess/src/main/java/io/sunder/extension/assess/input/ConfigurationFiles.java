@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads a {@link Configuration} from resources of Kubernetes, Compose files, properties or a scenario. */
 public final class ConfigurationFiles {
@@ -70,6 +71,11 @@ public final class ConfigurationFiles {
                     new ComposeFile(file, deployment).read(document);
                 } else if (YamlPath.find(document, "name").isPresent() && files.size() == 1) {
                     return ofScenario(file, input.text(), target, size);
+                } else if (Stream.of("faults", "nemesis")
+                        .anyMatch(key -> YamlPath.find(document, key).isPresent())) {
+                    throw new ScenarioException(
+                            document.location(),
+                            "this is a scenario, and not a file of settings; to run it, name it before --from");
                 } else {
                     others.add(document);
                 }
