@@ -2,8 +2,11 @@ package io.sunder.harness.campaign;
 
 import io.sunder.harness.broker.InternalNames;
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.parallel.SharedMachine;
+import io.sunder.harness.campaign.parallel.StarvationProbe;
 import io.sunder.harness.campaign.runs.JobFile;
 import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunKey;
@@ -33,11 +36,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,10 +63,14 @@ public final class Campaign {
     /** The default for {@link #keep}. */
     public static final int DEFAULT_RUNS_WITH_NODES = 5;
 
+    /** Up to this number, the runs do not repay an optimizing compiler. */
+    private static final int FEW_RUNS_PER_JOB = 10;
+
     private final List<String> sources;
     private final Path path;
     private Optional<Seeds> seeds = Optional.empty();
-    private int jobs = 1;
+    private OptionalInt jobs = OptionalInt.of(1);
+    private LongSupplier delays = () -> 0;
     private Duration budget = TimeBudget.UNLIMITED;
     private WorkShard shard = WorkShard.ALL;
     private Baseline baseline = Baseline.NONE;
@@ -106,7 +115,19 @@ public final class Campaign {
 
     /** Sets the number of parallel runs, at least 1. */
     public Campaign jobs(int jobs) {
-        this.jobs = jobs;
+        this.jobs = OptionalInt.of(jobs);
+        return this;
+    }
+
+    /** Lets the machine and the load of each scenario decide the number of parallel runs. */
+    public Campaign jobsByLoad() {
+        this.jobs = OptionalInt.empty();
+        return this;
+    }
+
+    /** Repeats a run alone if a probe shows that the machine has starved it, and that explains its result. */
+    public Campaign watchWith(StarvationProbe probe) {
+        this.delays = probe::delays;
         return this;
     }
 
@@ -235,28 +256,15 @@ public final class Campaign {
             Optional<String> caveat = fresh ? Optional.empty() : checkReuse(scenarios, plan, results);
             prepare(directory, all, previous);
             results.classify(baseline);
-            KeepPolicy keep = new KeepPolicy(keepAll, runsWithNodes, results.latest());
-            TimeBudget time = runner.startBudget(budget);
             CampaignJob job = new CampaignJob(scenarios, Set.copyOf(all.entries()), results, shard, baseline);
-            Triage triage = new Triage(job, results, reference, runner, time, jobs, listener);
-            RunSource missing = RunSource.missingIn(
-                    results, plan.entries().stream().map(scenarios::plan).toList(), time, listener);
-            runner.runEach(
-                    () -> {
-                        triage.takeTurnToCompare();
-                        return missing.next();
-                    },
-                    jobs,
-                    (planned, result) -> results.add(keep.apply(triage.classify(result, CampaignJob.origin(planned)))),
-                    listener);
-            triage.finish();
-            triage.save();
+            List<String> repeated = perform(job, plan.entries(), runner, listener);
             directory.runs().unlink();
             CampaignReport own =
                     CampaignReport.of(plan, results, directory.runs()).withBaseline(baseline);
             CampaignReport report = own.withRemarks(Stream.of(
                             own.remarks().stream(),
                             caveat.stream(),
+                            repeated.stream(),
                             scenarios.skipped().stream(),
                             scenarios.scenarios().stream()
                                     .flatMap(each -> each.takenFrom().stream())
@@ -268,6 +276,40 @@ public final class Campaign {
             return directory.summarize(
                     previous.map(earlier -> earlier.compare(report)).orElse(report));
         }
+    }
+
+    /** Performs those of some runs that have no result, and their triage. Returns remarks on the repeated ones. */
+    private List<String> perform(CampaignJob job, List<RunKey> entries, ParallelRunner runner, ResultListener listener)
+            throws InterruptedException {
+        CampaignSources scenarios = job.sources();
+        ResultFile results = job.journal();
+        KeepPolicy keep = new KeepPolicy(keepAll, runsWithNodes, results.latest());
+        TimeBudget time = runner.startBudget(budget);
+        // Without a budget, the runtimes have not been prepared.
+        Map<String, Double> shares = jobs.isPresent() || budget.isZero()
+                ? scenarios.names().stream().collect(Collectors.toMap(name -> name, _ -> 1.0 / jobs.orElse(1)))
+                : scenarios.shares();
+        SharedMachine machine = new SharedMachine(shares, jobs.isEmpty(), runner, delays, listener);
+        if (entries.size() <= FEW_RUNS_PER_JOB * machine.jobs()) {
+            scenarios.runtimes().forEach(ClusterRuntime::expectFewRuns);
+        }
+        Triage triage = new Triage(job, results, reference, runner, time, machine.jobs(), listener);
+        List<PlannedRun> planned = entries.stream()
+                .map(key -> new PlannedRun(key, scenarios.plan(key).settings(), keepAll || reference.isPresent()))
+                .toList();
+        RunSource missing = machine.admitting(RunSource.missingIn(results, planned, time, listener), time);
+        runner.runEach(
+                () -> {
+                    triage.takeTurnToCompare();
+                    return missing.next();
+                },
+                machine.jobs(),
+                (run, result) ->
+                        results.add(keep.apply(triage.classify(machine.settle(run, result), CampaignJob.origin(run)))),
+                listener);
+        triage.finish();
+        triage.save();
+        return machine.remarks();
     }
 
     /** Returns the number of runs that this campaign, or its shard, has with some scenarios. */

@@ -3,6 +3,7 @@ package io.sunder.harness.campaign;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.campaign.Campaign.RunConfigurer;
+import io.sunder.harness.campaign.parallel.RunLoad;
 import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.RunKey;
@@ -13,17 +14,20 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.Machine;
 import io.sunder.harness.scenario.MatrixCell;
 import io.sunder.harness.scenario.MatrixCell.Coordinates;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioDocument;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -115,6 +119,26 @@ final class CampaignSources {
                 .filter(settings -> settings.scenario().startsNodes())
                 .map(RunSettings::runtime)
                 .distinct();
+    }
+
+    /** Returns the fraction of its machine that a run needs, by the name of its scenario. */
+    Map<String, Double> shares() {
+        Map<ClusterRuntime, Machine> machines = new HashMap<>();
+        Map<String, Double> shares = new HashMap<>();
+        Map<ClusterRuntime, OptionalInt> parallelism = new HashMap<>();
+        byName.forEach((name, settings) -> {
+            OptionalInt fixed = settings.scenario().startsNodes()
+                    ? parallelism.computeIfAbsent(settings.runtime(), ClusterRuntime::parallelism)
+                    : OptionalInt.of(1);
+            // A comparison with a reference adds runs of its own, and compares their outages.
+            if (fixed.isPresent() || reference.isPresent()) {
+                shares.put(name, 1.0 / fixed.orElse(1));
+            } else {
+                Machine machine = machines.computeIfAbsent(settings.runtime(), ClusterRuntime::machine);
+                shares.put(name, RunLoad.share(settings, cells.containsKey(name), machine));
+            }
+        });
+        return shares;
     }
 
     Stream<Target> targets() {

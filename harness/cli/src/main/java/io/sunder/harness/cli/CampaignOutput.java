@@ -103,6 +103,11 @@ public final class CampaignOutput implements ResultListener {
     }
 
     @Override
+    public void repeating(RunSummary voided, String remark) {
+        console.print("again      " + voided.key() + " is " + remark);
+    }
+
+    @Override
     public void compared(RunSummary result) {
         console.print(result.result()
                 .colour(false)

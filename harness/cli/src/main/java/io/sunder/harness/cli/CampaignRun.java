@@ -4,6 +4,7 @@ import io.sunder.harness.campaign.Campaign;
 import io.sunder.harness.campaign.Seeds;
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.parallel.StarvationProbe;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.suite.SuiteWork;
@@ -63,8 +64,11 @@ final class CampaignRun {
                         "Repeat only the runs that did not pass in the campaign in this directory, with their seeds.")
         Optional<Path> failedIn = Optional.empty();
 
-        @Mixin
-        private SharedOptions.Jobs jobs = new SharedOptions.Jobs(1);
+        @Option(
+                names = "--jobs",
+                paramLabel = "N",
+                description = "Number of parallel runs (default: up to one for each core, depending on their load).")
+        private Optional<Integer> jobs = Optional.empty();
 
         @Option(
                 names = "--budget",
@@ -128,7 +132,7 @@ final class CampaignRun {
         this.budget = own.budget;
         this.directory = own.directory.orElseGet(() -> newDirectory(options.store.directory));
         this.campaign = new Campaign(sources, directory)
-                .jobs(own.jobs.count(options.runtime.orDefault()))
+                .jobsByLoad()
                 .budget(budget)
                 .shard(own.shard)
                 .baseline(known)
@@ -138,6 +142,7 @@ final class CampaignRun {
                 .suites(suites)
                 .configure(this::settings)
                 .skipping(options::skipped);
+        own.jobs.ifPresent(count -> campaign.jobs(UsageException.requireAtLeast(1, "--jobs", count)));
         own.seeds.ifPresent(campaign::seeds);
         own.failedIn.ifPresent(campaign::failedIn);
         own.reference.read().ifPresent(campaign::reference);
@@ -166,8 +171,9 @@ final class CampaignRun {
     /** Performs the runs, prints their summary, and returns the exit code. */
     int run(VerbosityOptions verbosity) throws InterruptedException {
         try (Console console = verbosity.open();
-                GracefulShutdown shutdown = new GracefulShutdown()) {
-            campaign.prepareWith(needed -> needed.prepare(console));
+                GracefulShutdown shutdown = new GracefulShutdown();
+                StarvationProbe probe = new StarvationProbe()) {
+            campaign.prepareWith(needed -> needed.prepare(console)).watchWith(probe);
             CampaignReport report = campaign.run(
                     new ParallelRunner(shutdown.runs()),
                     new CampaignOutput(console, new TimeBudget(budget), shutdown::exitWith));

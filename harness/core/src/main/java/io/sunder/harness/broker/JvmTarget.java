@@ -42,6 +42,8 @@ public interface JvmTarget extends Target {
                     "-Xmx" + heapMb + "m",
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1",
+                    // Nodes always run on Linux. Their code is too large for the TLB.
+                    "-XX:+UseTransparentHugePages",
                     "-XX:+ExitOnOutOfMemoryError",
                     "-XX:-UsePerfData",
                     "-Xshare:auto",

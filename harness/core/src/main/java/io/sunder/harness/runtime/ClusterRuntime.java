@@ -106,7 +106,12 @@ public interface ClusterRuntime {
         return false;
     }
 
-    /** Returns how many runs this machine can execute at a time, or empty if they would disturb each other's timing. */
+    /** Returns where the nodes run. */
+    default Machine machine() {
+        return Machine.local();
+    }
+
+    /** Returns how many runs this machine can execute at a time, or empty if that depends on their load. */
     default OptionalInt parallelism() {
         return OptionalInt.empty();
     }

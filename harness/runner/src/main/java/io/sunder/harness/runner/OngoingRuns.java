@@ -43,9 +43,17 @@ public final class OngoingRuns {
      * @throws StoppedException if {@link #stop} was called before the workload started
      */
     public RunResult execute(RunSettings settings, Consumer<RunDirectory> created) throws InterruptedException {
+        return execute(settings, true, created);
+    }
+
+    /** Like {@link #execute(RunSettings, Consumer)}; see {@link ScenarioRunner#reportingIfClean}. */
+    public RunResult execute(RunSettings settings, boolean reportIfClean, Consumer<RunDirectory> created)
+            throws InterruptedException {
         Interruption stop = enter();
         try {
-            return runner(settings, Console.silent(), stop).execute(Instant.now(), listener(settings, created));
+            return runner(settings, Console.silent(), stop)
+                    .reportingIfClean(reportIfClean)
+                    .execute(Instant.now(), listener(settings, created));
         } finally {
             leave(stop);
         }

@@ -34,6 +34,7 @@ import io.sunder.histories.verdict.Warning.Advice;
 import io.sunder.workloads.client.RunNames;
 import io.sunder.workloads.time.Clock;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,7 @@ public final class ScenarioRunner {
     private final Clock clock;
     private final RunResultListener results;
     private boolean keepData;
+    private boolean reportIfClean = true;
     private Optional<ExternalClients> externalClients = Optional.empty();
     private Function<RunResult, List<? extends Criterion>> criteria;
 
@@ -73,6 +75,12 @@ public final class ScenarioRunner {
     /** Sets whether the nodes' partition logs are kept regardless of size. By default, large logs are only dumped. */
     public ScenarioRunner keepingData(boolean enabled) {
         keepData = enabled;
+        return this;
+    }
+
+    /** Sets whether a run gets dumps and a report even if it is valid as expected, without a loss or a duplicate. */
+    public ScenarioRunner reportingIfClean(boolean enabled) {
+        reportIfClean = enabled;
         return this;
     }
 
@@ -168,10 +176,13 @@ public final class ScenarioRunner {
 
     private CheckedHistory check(RunDirectory directory) {
         console.progress("checking the history");
-        return followUp() == FollowUp.NONE
-                ? HistoryCheck.examine(directory.history())
-                : HistoryCheck.examine(
-                        HistorySource.of(directory.history()), HistoryIndex.of(directory.history()), results);
+        Path history = directory.history();
+        return HistoryCheck.examine(
+                HistorySource.of(history), HistoryIndex.of(history), (provisional, index, trace) -> {
+                    if (followUp(provisional) != FollowUp.NONE) {
+                        results.follow(provisional, index, trace);
+                    }
+                });
     }
 
     private void saveVerdict(RunDirectory directory, Verdict verdict) {
@@ -180,7 +191,7 @@ public final class ScenarioRunner {
     }
 
     private RunResult diagnose(RunDirectory directory, CheckedHistory checked) {
-        if (followUp() != FollowUp.NONE) {
+        if (followUp(checked.verdict()) != FollowUp.NONE) {
             condense(directory, checked.verdict().findings()); // signatures need the dumps
         }
         return RunResult.of(directory, checked);
@@ -197,7 +208,7 @@ public final class ScenarioRunner {
     }
 
     private void replayFinding(RunResult result) {
-        if (followUp() == FollowUp.REPORT_AND_REPLAY
+        if (followUp(result.verdict()) == FollowUp.REPORT_AND_REPLAY
                 && result.verdict().outcome() == Outcome.INVALID
                 && settings.runtime() instanceof WorkerRuntime worker) {
             RunContext run = context(result.directory());
@@ -207,13 +218,19 @@ public final class ScenarioRunner {
     }
 
     private void report(CheckedHistory checked, RunResult result) {
-        if (followUp() != FollowUp.NONE) {
+        if (followUp(checked.verdict()) != FollowUp.NONE) {
             console.progressIfSlow("writing the report");
             context(result.directory()).saveEvidence("the HTML report", () -> results.concluded(checked, result));
         }
     }
 
-    private FollowUp followUp() {
+    private FollowUp followUp(Verdict verdict) {
+        boolean clean = verdict.outcome() == Outcome.VALID
+                && settings.scenario().expected().outcome() == Outcome.VALID
+                && !verdict.guarantees().hasAllowedDamage();
+        if (clean && !reportIfClean) {
+            return FollowUp.NONE;
+        }
         return settings.runtime().runsInWorker() ? settings.simulation().followUp() : FollowUp.REPORT;
     }
 

@@ -15,6 +15,8 @@ import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.Compression;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.workloads.time.Clock;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -26,6 +28,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScenarioRunnerTest {
     @Test
@@ -95,6 +99,34 @@ class ScenarioRunnerTest {
                         HistoryCheck.examine(Path.of("../../histories/examples/healed-partition.jsonl")));
 
         assertThat(results).containsExactly("UNKNOWN");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "healed-partition, valid, true, true",
+        "healed-partition, valid, false, false",
+        "healed-partition, invalid, false, true",
+        "legal-loss-acks-1, valid, false, true",
+        "lost-write, valid, false, true"
+    })
+    void onlyACleanRunMayLackItsReport(
+            String example, String expected, boolean ifClean, boolean reported, @TempDir Path folder) {
+        Scenario scenario = ScenarioFile.parse("s", "name: s\nexpect: " + expected);
+        RunSettings settings = new RunSettings(scenario, folder, new LinkEngine.Embedded(), Duration.ofMinutes(1));
+        List<RunResult> reports = new ArrayList<>();
+        RunResultListener listener = new RunResultListener() {
+            @Override
+            public void concluded(CheckedHistory checked, RunResult result) {
+                reports.add(result);
+            }
+        };
+        HistorySource history = HistorySource.of(Path.of("../../histories/examples", example + ".jsonl"));
+
+        new ScenarioRunner(settings, Console.silent(), new Interruption(), Clock.system(), listener)
+                .reportingIfClean(ifClean)
+                .conclude(RunDirectory.of(folder), HistoryCheck.examine(history.requiring(Requirements.CONTRACT)));
+
+        assertThat(reports).hasSize(reported ? 1 : 0);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Detects records that were committed on fewer replicas than {@code min.insync.replicas}. {@code ack-below-min-isr}: a
@@ -74,12 +75,12 @@ public final class MinIsrCommits {
         if (!partition.contract().eligibleLeaderReplicas() || !records.wasRead(row)) {
             return EventIndex.NEVER;
         }
-        return partition
-                .rules()
-                .endOffsets()
-                .committedBefore(records.offset(row), records.firstRead(row), records.firstRead(row))
-                .map(Commitment::event)
-                .filter(event -> event > records.invoked(row) && !records.conflicting(row))
-                .orElse(records.firstRead(row));
+        long readEvent = records.firstRead(row);
+        Optional<Commitment> earlier = records.conflicting(row)
+                ? Optional.empty()
+                : partition.rules().endOffsets().committedBefore(records.offset(row), readEvent, readEvent);
+        return earlier.isPresent() && earlier.get().event() > records.invoked(row)
+                ? earlier.get().event()
+                : readEvent;
     }
 }

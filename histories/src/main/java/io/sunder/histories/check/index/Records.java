@@ -553,9 +553,10 @@ public final class Records {
         long[] sorted = sortedOffsets();
         int at = Arrays.binarySearch(sorted, fromOffset);
         for (int i = at < 0 ? -at - 1 : at; i < sorted.length && sorted[i] < toOffset; i++) {
-            for (int row : rowsAt(sorted[i])) {
-                if (filter.test(row)) {
-                    return row;
+            IntList rows = rowsAt(sorted[i]);
+            for (int k = 0; k < rows.size(); k++) {
+                if (filter.test(rows.getInt(k))) {
+                    return rows.getInt(k);
                 }
             }
         }

@@ -327,6 +327,11 @@ public final class ReplicaIndex {
 
         /** Returns the position of the first record at or beyond an offset. */
         public int atOrBeyond(long offset) {
+            // Most logs have no gaps.
+            long guess = size == 0 ? -1 : offset - offsets[0];
+            if (guess >= 0 && guess < size && offsets[(int) guess] == offset) {
+                return (int) guess;
+            }
             int found = Arrays.binarySearch(offsets, 0, size, offset);
             return found >= 0 ? found : -found - 1;
         }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -45,11 +46,28 @@ public final class CommittedPrefix {
         static Scope all(Level level) {
             return new Scope(level, EventIndex.NONE, EventIndex.NONE, EventIndex.NONE, true);
         }
+
+        /** A scope is looked up for each record, where the generated methods of a record are slow. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Scope that
+                    && level == that.level
+                    && sinceEvent == that.sinceEvent
+                    && requestedSinceEvent == that.requestedSinceEvent
+                    && electedEvent == that.electedEvent
+                    && withSurvivors == that.withSurvivors;
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(sinceEvent) * 31 + level.ordinal();
+        }
     }
 
     private final PartitionEvidence partition;
     private final Records records;
     private final Map<Scope, List<RisingOffsets>> sources = new HashMap<>();
+    private final Function<Scope, List<RisingOffsets>> indexer = this::index;
     private @Nullable RowsByOffset committedRows;
     private @Nullable RisingOffsets committedSurvivors;
     private @Nullable RisingOffsets writtenSurvivors;
@@ -63,7 +81,7 @@ public final class CommittedPrefix {
     /** Returns the first evidence that an offset was committed. */
     Optional<Commitment> first(long offset, Scope scope) {
         Commitment first = null;
-        for (RisingOffsets source : sources.computeIfAbsent(scope, this::index)) {
+        for (RisingOffsets source : sources.computeIfAbsent(scope, indexer)) {
             RisingOffsets.Entry entry = source.firstAbove(offset).orElse(null);
             if (entry != null && (first == null || entry.event() < first.event)) {
                 first = new Commitment(entry.offset(), entry.event());

@@ -197,8 +197,8 @@ public final class EndOffsetBounds {
 
     /** Returns the first evidence, before an event, that an offset of the current log was committed. */
     public Optional<Commitment> committedBefore(long offset, long requestEvent, long responseEvent) {
-        return prefix.first(offset, losses.scope(Level.REPLICATED, offset, responseEvent))
-                .filter(commitment -> commitment.event() < requestEvent);
+        Optional<Commitment> first = prefix.first(offset, losses.scope(Level.REPLICATED, offset, responseEvent));
+        return first.isPresent() && first.get().event() < requestEvent ? first : Optional.empty();
     }
 
     private Ruling mayHoldBack(long endOffset, long sentByEvent, long requestEvent, long responseEvent) {

@@ -1,6 +1,6 @@
 package io.sunder.histories.check.timeline;
 
-import it.unimi.dsi.fastutil.longs.LongList;
+import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.function.IntPredicate;
 
 /** Finds a boundary in a sorted sequence. Unlike the JDK's searches, these are exact if elements are equal. */
@@ -22,8 +22,19 @@ public final class BinarySearch {
         return low;
     }
 
-    /** Counts the elements of an ascending list that do not exceed a limit. */
-    public static int countAtMost(LongList ascending, long limit) {
-        return countWhile(ascending.size(), position -> ascending.getLong(position) <= limit);
+    /** Counts the elements of an ascending list that do not exceed a limit. This runs for each record, so it has no lambda. */
+    public static int countAtMost(LongArrayList ascending, long limit) {
+        long[] elements = ascending.elements();
+        int low = 0;
+        int high = ascending.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (elements[middle] <= limit) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 }

@@ -35,7 +35,7 @@ public final class PartitionTimeline {
      * Caches {@link #usedIsrs}. A key has the positions of the arguments among the events above, so that most records
      * share an entry.
      */
-    private final Map<List<Integer>, Optional<List<List<Integer>>>> usedIsrs = new ConcurrentHashMap<>();
+    private final Map<Long, Optional<List<List<Integer>>>> usedIsrs = new ConcurrentHashMap<>();
 
     /** No replica left the ISR of the last phase before this event. */
     private final long isrKeptUntilEvent;
@@ -175,9 +175,11 @@ public final class PartitionTimeline {
      * or {@linkplain #isEndedBy has lost a member of that ISR}. An unclean election alone does not stop it.
      */
     public Optional<List<List<Integer>>> usedIsrs(long fromEvent, long toEvent) {
-        return usedIsrs.computeIfAbsent(
-                List.of(Arrays.binarySearch(isrEvents, fromEvent), Arrays.binarySearch(isrEvents, toEvent)),
-                places -> findUsedIsrs(fromEvent, toEvent));
+        // A search has a result from -length - 1 to length - 1.
+        long places = Arrays.binarySearch(isrEvents, fromEvent) * (2L * isrEvents.length + 1)
+                + Arrays.binarySearch(isrEvents, toEvent);
+        Optional<List<List<Integer>>> known = usedIsrs.get(places);
+        return known != null ? known : usedIsrs.computeIfAbsent(places, _ -> findUsedIsrs(fromEvent, toEvent));
     }
 
     private Optional<List<List<Integer>>> findUsedIsrs(long fromEvent, long toEvent) {
@@ -282,11 +284,15 @@ public final class PartitionTimeline {
 
     /** Returns an event index before which no broker led in a later epoch than the given one. */
     public long laterEpochsNotBefore(int epoch) {
-        return phases.stream()
-                .filter(phase -> phase.state().epoch() > epoch)
-                .mapToLong(Phase::earliestEvent)
-                .min()
-                .orElse(EventIndex.NONE);
+        long earliest = EventIndex.NEVER;
+        boolean any = false;
+        for (Phase phase : phases) {
+            if (phase.state().epoch() > epoch) {
+                earliest = Math.min(earliest, phase.earliestEvent());
+                any = true;
+            }
+        }
+        return any ? earliest : EventIndex.NONE;
     }
 
     /** Returns the phases from an election on. */

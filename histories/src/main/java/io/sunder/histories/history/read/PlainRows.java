@@ -313,9 +313,14 @@ final class PlainRows {
     }
 
     private boolean accept(byte[] token) {
-        int end = position + token.length;
-        boolean same = end <= bytes.length && Arrays.equals(bytes, position, end, token, 0, token.length);
-        position = same ? end : position;
-        return same;
+        byte[] row = bytes;
+        int start = position;
+        for (int i = 0; i < token.length; i++) {
+            if (row[start + i] != token[i]) {
+                return false; // at the terminating zero at the latest
+            }
+        }
+        position = start + token.length;
+        return true;
     }
 }

@@ -8,8 +8,13 @@ import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
  *
  * @param key the key of its result
  * @param settings the scenario, and where and how to run it
+ * @param reportIfClean false if its directory will be deleted unless it has found something
  */
-public record PlannedRun(RunKey key, RunSettings settings) {
+public record PlannedRun(RunKey key, RunSettings settings, boolean reportIfClean) {
+    public PlannedRun(RunKey key, RunSettings settings) {
+        this(key, settings, true);
+    }
+
     /** Returns a planned run whose key is the name and seed of its scenario. */
     public static PlannedRun of(RunSettings settings) {
         return new PlannedRun(
@@ -18,6 +23,7 @@ public record PlannedRun(RunKey key, RunSettings settings) {
 
     /** Returns this run with another amount of work after its verdict, if it is simulated. */
     public PlannedRun withFollowUp(FollowUp followUp) {
-        return new PlannedRun(key, settings.withSimulation(settings.simulation().withFollowUp(followUp)));
+        return new PlannedRun(
+                key, settings.withSimulation(settings.simulation().withFollowUp(followUp)), reportIfClean);
     }
 }

@@ -2,7 +2,7 @@ package io.sunder.harness.campaign.runs;
 
 import java.util.List;
 
-/** Receives the progress of a list of runs. Only the calls about triage may be concurrent with other calls. */
+/** Receives the progress of a list of runs. Only the calls about triage and repetitions may be concurrent with other calls. */
 @FunctionalInterface
 public interface ResultListener {
     /**
@@ -15,6 +15,9 @@ public interface ResultListener {
 
     /** Called when a run starts. */
     default void started(PlannedRun planned) {}
+
+    /** Called when a result does not count, and its run is about to be repeated alone. The remark says why. */
+    default void repeating(RunSummary voided, String remark) {}
 
     /** Called when a run has a result. */
     void completed(PlannedRun planned, RunSummary result);

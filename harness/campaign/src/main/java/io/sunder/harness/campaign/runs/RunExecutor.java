@@ -21,7 +21,7 @@ public interface RunExecutor {
     /** Returns a thread-safe executor that starts a new cluster for each run. */
     static RunExecutor freshClusters(OngoingRuns runs) {
         return (planned, created) -> {
-            RunResult run = runs.execute(planned.settings(), created);
+            RunResult run = runs.execute(planned.settings(), planned.reportIfClean(), created);
             return RunSummary.of(planned.key(), planned.settings().scenario().expected(), run);
         };
     }

@@ -12,6 +12,7 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.WorkerRuntime;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.Machine;
 import io.sunder.harness.runtime.container.ContainerCheck;
 import io.sunder.harness.runtime.container.DockerDaemon;
 import io.sunder.harness.runtime.container.ImageFinder;
@@ -20,7 +21,6 @@ import io.sunder.harness.runtime.container.Images;
 import io.sunder.harness.runtime.container.UnsupportedImageException;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,15 +93,12 @@ public record DoctorCheck(Grade grade, String subject, String description) {
     }
 
     private static DoctorCheck memory() {
-        int cpus = Runtime.getRuntime().availableProcessors();
-        if (ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system) {
-            long total = system.getTotalMemorySize();
-            String details = String.format(Locale.ROOT, "%d CPUs, %.1f GiB of memory", cpus, (double) total / GIB);
-            return total >= MIN_MEMORY_BYTES
-                    ? ok("machine", details)
-                    : optional("machine", details + "; three brokers and the harness need about 3 GiB");
-        }
-        return ok("machine", cpus + " CPUs");
+        Machine machine = Machine.local();
+        String details = String.format(
+                Locale.ROOT, "%d CPUs, %.1f GiB of memory", machine.cores(), (double) machine.memoryBytes() / GIB);
+        return machine.memoryBytes() >= MIN_MEMORY_BYTES
+                ? ok("machine", details)
+                : optional("machine", details + "; three brokers and the harness need about 3 GiB");
     }
 
     private static DoctorCheck disk(Path store) {
@@ -184,7 +181,7 @@ public record DoctorCheck(Grade grade, String subject, String description) {
     }
 
     static DoctorCheck engineMemory(DockerDaemon daemon) {
-        long total = daemon.memoryBytes();
+        long total = daemon.machine().memoryBytes();
         String details = String.format(Locale.ROOT, "%.1f GiB of memory for containers", (double) total / GIB);
         return total >= MIN_MEMORY_BYTES
                 ? ok("engine", details)

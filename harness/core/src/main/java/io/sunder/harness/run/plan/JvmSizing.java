@@ -67,7 +67,8 @@ public record JvmSizing(Scenario scenario) {
                 .toList();
     }
 
-    private int heapMb() {
+    /** Returns the maximum heap of a node. */
+    public int heapMb() {
         long replicas = scenario.topics().stream()
                 .mapToLong(topic -> (long) topic.partitions() * topic.replicationFactor())
                 .sum();

@@ -10,6 +10,7 @@ import io.sunder.harness.runtime.ClusterRequest;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.runtime.LinkedCluster;
+import io.sunder.harness.runtime.Machine;
 import io.sunder.harness.runtime.process.ProcessRuntime;
 import io.sunder.histories.verdict.Warning.Advice;
 import java.util.Optional;
@@ -33,6 +34,13 @@ public final class ContainerRuntime implements ClusterRuntime {
     @Override
     public boolean mayUseImages() {
         return true;
+    }
+
+    /** The clients and the checks still run here. */
+    @Override
+    public Machine machine() {
+        Machine engine = DockerDaemon.connect().machine();
+        return new Machine(Math.min(engine.cores(), Machine.local().cores()), engine.memoryBytes());
     }
 
     @Override

@@ -13,6 +13,7 @@ import com.github.dockerjava.api.model.Version;
 import com.github.dockerjava.api.model.VersionComponent;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.runtime.Machine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -187,10 +188,11 @@ public final class DockerDaemon {
         return version;
     }
 
-    /** Returns the memory that all containers share. A desktop engine has only that of its virtual machine. */
-    public long memoryBytes() {
-        return Objects.requireNonNullElse(
-                call("describe itself", DockerClient::infoCmd).getMemTotal(), 0L);
+    /** Returns what all containers share. A desktop engine has only the resources of its virtual machine. */
+    public Machine machine() {
+        Info engine = call("describe itself", DockerClient::infoCmd);
+        return new Machine(
+                Objects.requireNonNullElse(engine.getNCPU(), 1), Objects.requireNonNullElse(engine.getMemTotal(), 0L));
     }
 
     /** Returns the host on which the harness reaches the ports of containers. */

@@ -164,6 +164,7 @@ public final class ClassDataArchive {
                 "inter.broker.listener.name", "CLIENT");
         files.write(target.files(layout, combinedMode), Map.of(node.name(), "127.0.0.1"));
         List<String> options = new ArrayList<>(target.server().jvmOptions(HEAP_MB));
+        options.addFirst("-XX:+IgnoreUnrecognizedVMOptions"); // an image may be built on macOS
         options.add("-XX:ArchiveClassesAtExit=" + archive);
         options.add("-XX:DumpLoadedClassList=" + file(CLASS_LIST));
         List<String> format = target.formatArguments(layout, Map.of(), "training");

@@ -5,15 +5,22 @@ import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /** The Fetch responses without an error in a trace. */
 public final class ServedOffsets {
     /** The part of a response for one partition. */
-    private record Served(int broker, long eventsBefore, long highWatermark, boolean toConsumer) {}
+    private record Served(long eventsBefore, long highWatermark) {}
+
+    private record Replica(int broker, String partition) {}
+
+    /** The numbers of events that preceded the responses to consumers. */
+    private final Map<Replica, NavigableSet<Long>> toConsumers = new HashMap<>();
 
     private final Map<String, List<Served>> responses = new HashMap<>();
 
@@ -25,33 +32,33 @@ public final class ServedOffsets {
 
     /** Returns whether a broker had reported a high watermark beyond an offset before an event. */
     public boolean wasCommittedBefore(String partition, long offset, long event) {
-        return of(partition).anyMatch(served -> served.eventsBefore < event && served.highWatermark > offset);
+        return responses.getOrDefault(partition, List.of()).stream()
+                .anyMatch(served -> served.eventsBefore < event && served.highWatermark > offset);
     }
 
     /** Returns whether a broker answered a consumer between two events. */
     boolean servedConsumer(int broker, String partition, long fromEvent, long toEvent) {
-        return of(partition)
-                .anyMatch(served -> served.broker == broker
-                        && served.toConsumer
-                        && fromEvent <= served.eventsBefore
-                        && served.eventsBefore <= toEvent);
-    }
-
-    private Stream<Served> of(String partition) {
-        return responses.getOrDefault(partition, List.of()).stream();
+        Long next = toConsumers
+                .getOrDefault(new Replica(broker, partition), Collections.emptyNavigableSet())
+                .ceiling(fromEvent);
+        return next != null && next <= toEvent;
     }
 
     private void accept(TraceSearch.Cursor cursor) {
         if (cursor.entry() instanceof TraceMessage message && message.body() instanceof FetchApi.Response fetched) {
-            fetched.partitions().stream()
-                    .filter(result -> result.error().equals(MessageBody.NO_ERROR))
-                    .forEach(result -> responses
-                            .computeIfAbsent(cursor.historyName(result.partition()), _ -> new ArrayList<>())
-                            .add(new Served(
-                                    message.fromNode(),
-                                    message.eventsBefore(),
-                                    result.highWatermark(),
-                                    TraceMessage.isClient(message.to()))));
+            for (var result : fetched.partitions()) {
+                if (result.error().equals(MessageBody.NO_ERROR)) {
+                    String partition = cursor.historyName(result.partition());
+                    responses
+                            .computeIfAbsent(partition, _ -> new ArrayList<>())
+                            .add(new Served(message.eventsBefore(), result.highWatermark()));
+                    if (TraceMessage.isClient(message.to())) {
+                        toConsumers
+                                .computeIfAbsent(new Replica(message.fromNode(), partition), _ -> new TreeSet<>())
+                                .add(message.eventsBefore());
+                    }
+                }
+            }
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.sunder.extension.simulation.runtime;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.model.Info;
 import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.io.console.ClusterProgress;
@@ -18,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.commons.lang3.StringUtils;
 
@@ -58,9 +55,7 @@ final class ContainerWorkerHost implements WorkerHost {
 
     @Override
     public int parallelism() {
-        Info engine = daemon.call("describe itself", DockerClient::infoCmd);
-        return WorkerTuning.parallelism(
-                Objects.requireNonNullElse(engine.getNCPU(), 1), Objects.requireNonNullElse(engine.getMemTotal(), 0L));
+        return WorkerTuning.parallelism(daemon.machine());
     }
 
     @Override

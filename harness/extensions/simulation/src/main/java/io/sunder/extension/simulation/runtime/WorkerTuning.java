@@ -3,7 +3,7 @@ package io.sunder.extension.simulation.runtime;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.broker.Target;
-import java.lang.management.ManagementFactory;
+import io.sunder.harness.runtime.Machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +31,7 @@ public enum WorkerTuning {
 
     private static final long WORKER_MEMORY_BYTES = 1_500_000_000L;
 
-    /** The memory of this JVM, with the launcher's heap of 512 MB. */
+    /** The memory of this JVM while it checks small histories. */
     private static final long OWN_MEMORY_BYTES = 700_000_000L;
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list
@@ -57,13 +57,10 @@ public enum WorkerTuning {
      * Returns how many simulations this machine can run at a time: one for each core, as far as the memory suffices.
      */
     public static int parallelism() {
-        int cores = Runtime.getRuntime().availableProcessors();
-        return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
-                ? parallelism(cores, system.getTotalMemorySize())
-                : cores;
+        return parallelism(Machine.local());
     }
 
-    static int parallelism(int cores, long memoryBytes) {
-        return (int) Math.max(1, Math.min(cores, (memoryBytes - OWN_MEMORY_BYTES) / WORKER_MEMORY_BYTES));
+    static int parallelism(Machine machine) {
+        return Math.clamp((machine.memoryBytes() - OWN_MEMORY_BYTES) / WORKER_MEMORY_BYTES, 1, machine.cores());
     }
 }

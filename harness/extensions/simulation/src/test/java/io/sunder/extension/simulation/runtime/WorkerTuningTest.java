@@ -3,6 +3,7 @@ package io.sunder.extension.simulation.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.runtime.Machine;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ class WorkerTuningTest {
     @ParameterizedTest(name = "{0} cores, {1} GiB")
     @CsvSource({"64, 1, 1", "64, 3, 1", "64, 4, 2", "2, 16, 2"})
     void theWorkersLeaveMemoryForSunderItself(int cores, long gibibytes, int workers) {
-        assertThat(WorkerTuning.parallelism(cores, gibibytes << 30)).isEqualTo(workers);
+        assertThat(WorkerTuning.parallelism(new Machine(cores, gibibytes << 30)))
+                .isEqualTo(workers);
     }
 }

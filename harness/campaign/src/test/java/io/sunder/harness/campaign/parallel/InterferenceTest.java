@@ -1,0 +1,88 @@
+package io.sunder.harness.campaign.parallel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.Results.Status;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.UnknownReason.Kind;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class InterferenceTest {
+    private static RunSummary found(AnomalyKind... kinds) {
+        return Results.found(
+                "a",
+                1,
+                Stream.of(kinds).map(kind -> Results.violation(kind, "a-0")).toArray(ViolationGroup[]::new));
+    }
+
+    private static List<Interference> voiding(RunSummary result, Kind... unknown) {
+        return Stream.of(Interference.values())
+                .filter(one -> one.voids(result, List.of(unknown)))
+                .toList();
+    }
+
+    @Test
+    void aSafetyViolationOrACrashAlwaysStands() {
+        for (AnomalyKind kind : AnomalyKind.values()) {
+            if (kind.guarantee() != Guarantee.AVAILABILITY || kind == AnomalyKind.NODE_EXIT) {
+                assertThat(voiding(found(kind))).as(kind.json()).isEmpty();
+                assertThat(voiding(found(kind, AnomalyKind.NO_PROGRESS), Kind.RATE_NOT_OFFERED))
+                        .isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void onlyStarvationVoidsAFindingAboutTime() {
+        assertThat(voiding(found(AnomalyKind.UNAVAILABLE, AnomalyKind.NO_PROGRESS)))
+                .containsExactly(Interference.STARVED);
+        assertThat(voiding(Results.inconclusive("a", 1, Status.HARNESS_ERROR))).containsExactly(Interference.STARVED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RATE_NOT_OFFERED, 2",
+        "FAULT_WITHOUT_EFFECT, 2",
+        "NOT_RECOVERED, 1",
+        "STILL_RECOVERING, 1",
+        "UNDECIDED_ANOMALY, 0",
+        "INCOMPLETE_REREAD, 0",
+        "NODE_EXITED, 0",
+        "CHECKER_CRASHED, 0"
+    })
+    void eachReasonOfAnUnknownVerdictMustBeExplained(Kind reason, int interferences) {
+        assertThat(voiding(Results.inconclusive("a", 1, Status.UNKNOWN), Kind.STATE_NOT_REACHED, reason))
+                .hasSize(interferences);
+    }
+
+    @Test
+    void aRunThatHasPassedOrWhoseFindingsAreNotKnownInDetailStands() {
+        assertThat(voiding(Results.valid("a", 1))).isEmpty();
+        assertThat(voiding(Results.invalid("a", 1))).isEmpty();
+    }
+
+    @Test
+    void otherRunsMayHaveKeptAnExpectedViolationFromShowing() {
+        RunSummary valid = Results.valid("a", 1);
+        ExpectedVerdict expected = Results.control(1, Status.VALID).expected();
+
+        assertThat(voiding(new RunSummary(valid.key(), expected, valid.outcome(), 0, "", List.of())))
+                .containsExactly(Interference.SHARED, Interference.STARVED);
+    }
+
+    @Test
+    void missedHeartbeatsShowStarvation() {
+        assertThat(Interference.of(false, false, List.of(Kind.MISSED_HEARTBEATS)))
+                .isEqualTo(Interference.STARVED);
+        assertThat(Interference.of(true, false, List.of(Kind.STALLED))).isEqualTo(Interference.SHARED);
+    }
+}

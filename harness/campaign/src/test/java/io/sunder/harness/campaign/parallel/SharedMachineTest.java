@@ -1,0 +1,176 @@
+package io.sunder.harness.campaign.parallel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSource;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.decision.Result;
+import io.sunder.harness.report.RunReporter;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class SharedMachineTest {
+    private final OngoingRuns runs = new OngoingRuns(RunReporter::new);
+    private final AtomicLong nanos = new AtomicLong();
+    private final AtomicLong delays = new AtomicLong();
+    private final List<RunKey> repeated = new ArrayList<>();
+    private Supplier<RunSummary> repetition = () -> Results.valid("light", 1);
+    private final ParallelRunner runner = new ParallelRunner(
+            runs,
+            (planned, _) -> {
+                repeated.add(planned.key());
+                return repetition.get();
+            },
+            nanos::get);
+    private final TimeBudget budget = runner.startBudget(Duration.ofHours(1));
+    private final SharedMachine machine =
+            new SharedMachine(Map.of("light", 0.5, "heavy", 1.0), true, runner, delays::get, (_, _) -> {});
+
+    private static PlannedRun planned(String name, long seed) {
+        return PlannedRun.of(new RunSettings(
+                ScenarioFile.parse(name, "name: " + name + "\nseed: " + seed),
+                Path.of("store"),
+                new LinkEngine.Auto(),
+                RunSettings.DEFAULT_READY_TIMEOUT));
+    }
+
+    private static RunSummary found(AnomalyKind kind) {
+        return Results.found("light", 1, Results.violation(kind, "a-0"));
+    }
+
+    private interface Step<T> {
+        T take() throws InterruptedException;
+    }
+
+    /** Takes a step on another thread, and returns once that has ended or waits for room. */
+    private static <T> CompletableFuture<T> inBackground(Step<T> step) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Thread thread = Thread.ofPlatform().daemon().start(() -> {
+            try {
+                result.complete(step.take());
+            } catch (InterruptedException | RuntimeException e) {
+                result.completeExceptionally(e);
+            }
+        });
+        Awaitility.await()
+                .pollInterval(Duration.ofMillis(2))
+                .until(() -> result.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+        return result;
+    }
+
+    private CompletableFuture<Optional<PlannedRun>> start(String name, long seed) {
+        RunSource source = machine.admitting(RunSource.of(List.of(planned(name, seed)), budget), budget);
+        return inBackground(source::next);
+    }
+
+    private void pass(String name, long seed) throws InterruptedException {
+        machine.settle(planned(name, seed), Results.valid(name, seed));
+    }
+
+    @Test
+    void runsStartInTheirOrderWhenThereIsRoom() throws InterruptedException {
+        assertThat(machine.jobs()).isEqualTo(2);
+        assertThat(start("light", 1)).isDone();
+        var heavy = start("heavy", 1);
+        var later = start("light", 2);
+        assertThat(List.of(heavy, later)).noneMatch(CompletableFuture::isDone);
+
+        pass("light", 1);
+        assertThat(heavy.join()).isPresent();
+        assertThat(later).isNotDone();
+
+        pass("heavy", 1);
+        assertThat(later.join()).isPresent();
+        assertThat(start("light", 3)).isDone();
+    }
+
+    @Test
+    void aWaitingRunDoesNotStartAfterTheBudget() {
+        assertThat(start("heavy", 1)).isDone();
+        var waiting = start("light", 1);
+
+        nanos.set(Duration.ofHours(2).toNanos());
+
+        assertThat(waiting.join()).isEmpty();
+    }
+
+    @Test
+    void aStarvedRunIsRepeatedAloneEvenAfterTheBudgetAndLaterRunsGetMoreRoom() throws InterruptedException {
+        assertThat(List.of(start("light", 1), start("light", 2))).allMatch(CompletableFuture::isDone);
+        delays.incrementAndGet();
+        nanos.set(Duration.ofHours(2).toNanos());
+        var settled = inBackground(() -> machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE)));
+        assertThat(repeated).isEmpty();
+
+        pass("light", 2);
+
+        assertThat(settled.join().result()).isEqualTo(Result.PASSED);
+        assertThat(settled.join().details()).singleElement().asString().contains("starved", "invalid");
+        assertThat(machine.remarks()).singleElement().asString().contains("light seed 1");
+        nanos.set(0);
+        assertThat(start("light", 3)).isDone();
+        assertThat(start("light", 4)).isNotDone();
+        runs.stop();
+    }
+
+    @Test
+    void theRepetitionIsFinalEvenIfItIsStarvedToo() throws InterruptedException {
+        repetition = () -> {
+            delays.incrementAndGet();
+            return found(AnomalyKind.NO_PROGRESS);
+        };
+        assertThat(start("light", 1)).isDone();
+        delays.incrementAndGet();
+
+        RunSummary result = machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE));
+
+        assertThat(result.violations()).containsOnlyKeys("no-progress");
+        assertThat(repeated).hasSize(1);
+    }
+
+    @Test
+    void theFirstResultStandsIfTheRepetitionIsStopped() throws InterruptedException {
+        repetition = () -> {
+            runs.stop();
+            return Results.valid("light", 1);
+        };
+        assertThat(start("light", 1)).isDone();
+        delays.incrementAndGet();
+
+        assertThat(machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE))
+                        .result())
+                .isEqualTo(Result.FAILED);
+    }
+
+    @Test
+    void starvationBeforeARunExcusesNothing() throws InterruptedException {
+        delays.incrementAndGet();
+        assertThat(start("light", 1)).isDone();
+
+        assertThat(machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE))
+                        .result())
+                .isEqualTo(Result.FAILED);
+        assertThat(repeated).isEmpty();
+    }
+}
