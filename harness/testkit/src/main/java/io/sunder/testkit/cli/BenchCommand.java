@@ -7,6 +7,7 @@ import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.error.UsageException;
 import io.sunder.testkit.bench.CheckBench;
+import io.sunder.testkit.bench.CompareBench;
 import io.sunder.testkit.bench.HuntBench;
 import io.sunder.testkit.bench.SimulationBench;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** {@code sunder bench}: benchmarks Sunder's components. Each comparison is made within one run. */
 @Command(
         name = "bench",
-        subcommands = {HuntBench.class, SimulationBench.class},
+        subcommands = {CompareBench.class, HuntBench.class, SimulationBench.class},
         description = {"Measures parts of Sunder on this machine.", "Each is compared with a baseline in the same run."
         },
         footer = {"", "Results from a busy machine are unreliable: compare the ratios, and run the benchmark twice."})

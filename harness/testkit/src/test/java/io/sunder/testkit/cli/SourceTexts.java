@@ -29,20 +29,23 @@ final class SourceTexts extends TreeScanner<Void, Void> {
     /** The method that puts the name of the launcher in front of its argument. */
     private static final String COMMAND_BUILDER = "NextCommands.command";
 
+    private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
+
+    /** Shared, because each new one opens all jars of the class path. */
+    private static final StandardJavaFileManager FILES =
+            COMPILER.getStandardFileManager(null, null, StandardCharsets.UTF_8);
+
     private final List<String> texts = new ArrayList<>();
 
     private SourceTexts() {}
 
     /** Returns each literal or concatenation, once for each choice of its conditional parts. */
     static List<String> of(Path file) throws IOException {
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         SourceTexts scanner = new SourceTexts();
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            JavacTask task = (JavacTask)
-                    compiler.getTask(null, files, null, List.of("-proc:none"), null, files.getJavaFileObjects(file));
-            for (CompilationUnitTree unit : task.parse()) {
-                scanner.scan(unit, null);
-            }
+        JavacTask task = (JavacTask)
+                COMPILER.getTask(null, FILES, null, List.of("-proc:none"), null, FILES.getJavaFileObjects(file));
+        for (CompilationUnitTree unit : task.parse()) {
+            scanner.scan(unit, null);
         }
         return scanner.texts;
     }

@@ -22,7 +22,7 @@ public final class BinarySearch {
         return low;
     }
 
-    /** Counts the elements of an ascending list that do not exceed a limit. This runs for each record, so it has no lambda. */
+    /** Counts the elements of an ascending list that do not exceed a limit. A lambda would slow down each record. */
     public static int countAtMost(LongArrayList ascending, long limit) {
         long[] elements = ascending.elements();
         int low = 0;

@@ -27,7 +27,7 @@ final class EdnRows implements Closeable {
     private final EdnToJson converter = new EdnToJson();
 
     /** The input up to {@link #limit}, and a zero byte. It has the whole next row, unless that is too long. */
-    private final byte[] buffer = new byte[2 * MAX_ROW_BYTES + 1];
+    private byte[] buffer = new byte[1 << 14];
 
     private int position;
     private int limit;
@@ -171,6 +171,11 @@ final class EdnRows implements Closeable {
                 System.arraycopy(buffer, position, buffer, 0, limit);
                 position = 0;
                 limit += in.readNBytes(buffer, limit, buffer.length - 1 - limit);
+                if (limit == buffer.length - 1
+                        && limit < 2 * MAX_ROW_BYTES) { // only a small file keeps the first buffer
+                    buffer = Arrays.copyOf(buffer, 2 * MAX_ROW_BYTES + 1);
+                    limit += in.readNBytes(buffer, limit, buffer.length - 1 - limit);
+                }
                 ended = limit < buffer.length - 1;
                 buffer[limit] = 0;
             }

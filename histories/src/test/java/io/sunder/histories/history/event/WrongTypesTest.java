@@ -165,6 +165,8 @@ public class WrongTypesTest {
     }
 
     private static Path file(Path folder, String text) throws IOException {
+        // Truncating a file would wait for the disk.
+        Files.deleteIfExists(folder.resolve("rows"));
         return Files.writeString(folder.resolve("rows"), text + "\n");
     }
 }

@@ -2,7 +2,7 @@ package io.sunder.harness.campaign.runs;
 
 import java.util.List;
 
-/** Receives the progress of a list of runs. Only the calls about triage and repetitions may be concurrent with other calls. */
+/** Receives the progress of a list of runs. Only calls about triage and repetitions may overlap with other calls. */
 @FunctionalInterface
 public interface ResultListener {
     /**

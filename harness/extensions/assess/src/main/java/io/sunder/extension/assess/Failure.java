@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -77,6 +78,9 @@ public record Failure(Scenario written, boolean standard) {
 
     private static final Requirements DURABILITY = Requirements.parse(List.of(Guarantee.DURABILITY.json()));
 
+    /** The bundled failures that have been read. */
+    private static final Map<String, Failure> CATALOGUE = new ConcurrentHashMap<>();
+
     /** Returns the failures that are bundled with Sunder, those of a single node or disk first. */
     public static List<Failure> bundled() {
         return STANDARD.stream().map(Failure::named).toList();
@@ -84,7 +88,7 @@ public record Failure(Scenario written, boolean standard) {
 
     /** Returns a failure of the catalogue. That has those of an assessment, and the others of {@link StandardSuite}. */
     static Failure named(String name) {
-        return new Failure(ScenarioFile.parse(name, resource(name)), true);
+        return CATALOGUE.computeIfAbsent(name, _ -> new Failure(ScenarioFile.parse(name, resource(name)), true));
     }
 
     private static String resource(String name) {
