@@ -34,15 +34,16 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,7 +71,7 @@ public final class Campaign {
     private final Path path;
     private Optional<Seeds> seeds = Optional.empty();
     private OptionalInt jobs = OptionalInt.of(1);
-    private LongSupplier delays = () -> 0;
+    private BiPredicate<Instant, Instant> starved = (_, _) -> false;
     private Duration budget = TimeBudget.UNLIMITED;
     private WorkShard shard = WorkShard.ALL;
     private Baseline baseline = Baseline.NONE;
@@ -127,7 +128,7 @@ public final class Campaign {
 
     /** Repeats a run alone if a probe shows that the machine has starved it, and that explains its result. */
     public Campaign watchWith(StarvationProbe probe) {
-        this.delays = probe::delays;
+        this.starved = probe::starvedBetween;
         return this;
     }
 
@@ -289,7 +290,7 @@ public final class Campaign {
         Map<String, Double> shares = jobs.isPresent() || budget.isZero()
                 ? scenarios.names().stream().collect(Collectors.toMap(name -> name, _ -> 1.0 / jobs.orElse(1)))
                 : scenarios.shares();
-        SharedMachine machine = new SharedMachine(shares, jobs.isEmpty(), runner, delays, listener);
+        SharedMachine machine = new SharedMachine(shares, jobs.isEmpty(), runner, starved, listener);
         if (entries.size() <= FEW_RUNS_PER_JOB * machine.jobs()) {
             scenarios.runtimes().forEach(ClusterRuntime::expectFewRuns);
         }

@@ -173,7 +173,12 @@ final class CampaignRun {
         try (Console console = verbosity.open();
                 GracefulShutdown shutdown = new GracefulShutdown();
                 StarvationProbe probe = new StarvationProbe()) {
-            campaign.prepareWith(needed -> needed.prepare(console)).watchWith(probe);
+            campaign.watchWith(probe).prepareWith(needed -> {
+                needed.prepare(console);
+                if (needed.hasRealNodes()) {
+                    probe.start();
+                }
+            });
             CampaignReport report = campaign.run(
                     new ParallelRunner(shutdown.runs()),
                     new CampaignOutput(console, new TimeBudget(budget), shutdown::exitWith));

@@ -18,8 +18,7 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * A set of concurrent runs that print nothing and can be stopped together. The {@code sunder.log} of each run also
- * receives the log output of the others. Thread-safe.
+ * A set of concurrent runs that print nothing and can be stopped together. Thread-safe.
  */
 public final class OngoingRuns {
     /** One for each active run, because a run may stop only its own cluster. */

@@ -240,6 +240,7 @@ public final class ScenarioRunner {
      * nothing.
      */
     private RunResult salvage(RunDirectory directory, RuntimeException problem) {
+        reportIfClean = true; // the directory of an aborted run is kept
         if (Files.exists(directory.history())
                 && !settings.runtime().runsInWorker()
                 && !(problem instanceof StoppedException)) {

@@ -113,7 +113,7 @@ public final class CompareBench implements Callable<Integer> {
                     SampleHistory.write(folder.resolve("plain.jsonl"), PLAIN_EVENTS);
                 }
             }
-            case QUICKSTART -> record(checkouts.getFirst(), "quickstart", "quickstart", ExitCode.VALID);
+            case QUICKSTART -> record(checkouts.getFirst(), "quickstart", "small", ExitCode.VALID);
             case LARGE -> {
                 Files.writeString(folder.resolve("large.yaml"), LARGE_SCENARIO);
                 record(checkouts.getFirst(), "large.yaml", "large", ExitCode.INVALID);

@@ -9,7 +9,7 @@ enum Measurement {
     LIST(5, Input.NONE, "list scenarios"),
     DRY_RUN(5, Input.NONE, "run --dry-run"),
     CHECK_PLAIN(5, Input.PLAIN, "check plain.jsonl"),
-    CHECK_QUICKSTART(5, Input.QUICKSTART, "check quickstart/latest"),
+    CHECK_QUICKSTART(5, Input.QUICKSTART, "check small/latest"),
     CHECK_LARGE(3, Input.LARGE, "check large/latest"),
     EXPLAIN_LARGE(3, Input.LARGE, "explain large/latest"),
     REPORT_LARGE(3, Input.LARGE, "report large/latest -o report.html"),

@@ -4,9 +4,13 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.decision.FindingStatus;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.UnknownReason.Category;
 import io.sunder.histories.verdict.UnknownReason.Kind;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
 
@@ -18,6 +22,7 @@ enum Interference {
     /** Threads waited long for a core. That also explains findings about time and progress. */
     STARVED;
 
+    /** The anomalies that only a clock proves. A log or a trace can prove the other stalls. */
     private static final Set<AnomalyKind> TIME_ANOMALIES = Set.of(
             AnomalyKind.UNAVAILABLE,
             AnomalyKind.SLOW_SENDS,
@@ -25,11 +30,8 @@ enum Interference {
             AnomalyKind.OUT_OF_ISR,
             AnomalyKind.SLOW_CATCH_UP,
             AnomalyKind.NO_PROGRESS,
-            AnomalyKind.HANGING_TRANSACTION,
-            AnomalyKind.STALLED_HIGH_WATERMARK,
             AnomalyKind.STALLED_METADATA,
             AnomalyKind.STALLED_MOVE,
-            AnomalyKind.STALLED_REASSIGNMENT,
             AnomalyKind.APPLICATION_STALL);
 
     /** The reasons that mean that some wait has reached its limit, or that follow from one. */
@@ -50,34 +52,40 @@ enum Interference {
             Kind.FAULT_FAILED,
             Kind.FAULT_NOT_HEALED);
 
-    /** Returns the interference in a run. Leaders that were fenced without a fault show starvation by themselves. */
-    static Interference of(boolean shared, boolean delayed, List<Kind> unknown) {
-        if (delayed || unknown.contains(Kind.MISSED_HEARTBEATS)) {
-            return STARVED;
-        }
-        return shared ? SHARED : NONE;
-    }
-
     /**
-     * Returns whether a run has not passed, and this explains all that it has found. So a run with a safety violation
-     * is never void, unless its scenario asks for that violation.
+     * Returns whether this explains all that keeps a run from passing, or all with which it has met its scenario's
+     * expectation. So a run with a safety violation is never void, unless its scenario asks for that violation.
      *
      * @param unknown the reasons that its verdict lists
      */
     boolean voids(RunSummary result, List<Kind> unknown) {
-        if (this == NONE || result.result() == Result.PASSED) {
+        if (this == NONE) {
             return false;
         }
         if (!result.hasVerdict()) {
-            return this == STARVED;
+            // The history of an aborted run may contain anything.
+            return this == STARVED && result.directory().stream().noneMatch(run -> Files.exists(run.history()));
         }
         List<ViolationGroup> groups = result.findings().groups();
         // Whatever is not known in detail stands.
-        return groups.isEmpty() == result.violations().isEmpty()
-                && (result.findings().gaps().isEmpty() || !unknown.isEmpty())
-                && unknown.stream().allMatch(this::explains)
-                && groups.stream()
-                        .allMatch(group -> result.statusOf(group) == FindingStatus.EXPECTED || explains(group));
+        if (!result.findings().cover(result.violations())
+                || (unknown.isEmpty() && !result.findings().gaps().isEmpty())
+                || !unknown.stream().allMatch(this::explains)) {
+            return false;
+        }
+        if (result.result() == Result.PASSED) {
+            return !result.hasVerdict(Outcome.VALID) && groups.stream().allMatch(this::explains);
+        }
+        List<ViolationGroup> others =
+                groups.stream().filter(group -> !explains(group)).toList();
+        // A verdict does not list the consequences of a permitted anomaly beside a violation, but its guarantees do.
+        boolean hasUnlisted = result.guarantees().results().stream()
+                .filter(one -> one.guarantee() != Guarantee.AVAILABILITY)
+                .anyMatch(one ->
+                        one.status() == Status.VIOLATED || (one.status() == Status.UNDECIDED && unknown.isEmpty()));
+        return others.isEmpty()
+                ? !hasUnlisted
+                : others.stream().allMatch(group -> result.statusOf(group) == FindingStatus.EXPECTED);
     }
 
     boolean explains(ViolationGroup group) {

@@ -7,6 +7,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.runtime.Machine;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.workload.Workload;
 import java.util.stream.DoubleStream;
 
@@ -36,7 +37,8 @@ public final class RunLoad {
      */
     public static double share(RunSettings settings, boolean compared, Machine machine) {
         Scenario scenario = settings.scenario();
-        if (mayConflict(settings)) {
+        // Other runs could be the reason for the unknown verdict that it expects.
+        if (mayConflict(settings) || scenario.expected().outcome() == Outcome.UNKNOWN) {
             return 1;
         }
         int jvms = scenario.cluster().brokers() + scenario.cluster().controllers() + 1;

@@ -10,6 +10,7 @@ import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.runs.TriageRecord.Remark;
 import io.sunder.harness.runner.StoredVerdict;
 import io.sunder.histories.verdict.UnknownReason.Kind;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -19,8 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /**
  * Starts each run of a campaign when the machine has room for it, and repeats a run alone if the machine may have
@@ -30,13 +31,14 @@ public final class SharedMachine {
     /** How many runs need twice their share after one was repeated. */
     private static final int CAUTIOUS_RUNS = 10;
 
+    private static final int MAX_KEPT_RUNS = 10;
     private static final long POLL_MILLIS = 200;
     private static final double ROUNDING = 1e-9;
 
     private final Map<String, Double> shares;
     private final boolean adapts;
     private final ParallelRunner runner;
-    private final LongSupplier delays;
+    private final BiPredicate<Instant, Instant> starved;
     private final ResultListener listener;
 
     /** Runs start in their order, so that light ones cannot keep a heavy one waiting. */
@@ -46,25 +48,25 @@ public final class SharedMachine {
     private final List<String> remarks = new CopyOnWriteArrayList<>();
     private int cautiousRuns;
 
-    private record Started(double share, long delaysBefore, boolean shared) {}
+    private record Started(double share, Instant time, boolean shared) {}
 
     /**
      * Creates a machine without runs.
      *
      * @param shares the fraction of the machine that a run needs, by the name of its scenario
      * @param adapts whether the shares may grow after a run was repeated
-     * @param delays see {@link StarvationProbe#delays}
+     * @param starved see {@link StarvationProbe#starvedBetween}
      */
     public SharedMachine(
             Map<String, Double> shares,
             boolean adapts,
             ParallelRunner runner,
-            LongSupplier delays,
+            BiPredicate<Instant, Instant> starved,
             ResultListener listener) {
         this.shares = Map.copyOf(shares);
         this.adapts = adapts;
         this.runner = runner;
-        this.delays = delays;
+        this.starved = starved;
         this.listener = listener;
     }
 
@@ -91,7 +93,9 @@ public final class SharedMachine {
             return result;
         }
         List<Kind> unknown = result.directory().map(StoredVerdict::unknownKinds).orElse(List.of());
-        Interference interference = Interference.of(started.shared, delays.getAsLong() > started.delaysBefore, unknown);
+        Interference interference = starved.test(started.time, endOfRecording(result))
+                ? Interference.STARVED
+                : started.shared ? Interference.SHARED : Interference.NONE;
         if (!interference.voids(result, unknown)) {
             return result.findings().groups().stream().anyMatch(interference::explains)
                     ? result.with(new Remark("the machine starved this run, which may explain its findings about time"))
@@ -105,14 +109,30 @@ public final class SharedMachine {
         if (!admit(planned, true, () -> false)) {
             return result;
         }
-        Optional<RunSummary> repeated = runner.sample(planned);
+        Optional<RunSummary> repeated = runner.test(planned);
         release(planned.key());
         if (repeated.isEmpty()) {
             return result;
         }
-        remarks.add(planned.key() + " was " + remark);
-        result.deleteRun();
-        return repeated.get().with(new Remark(remark));
+        // The starvation may also have been a coincidence.
+        boolean keep = interference == Interference.STARVED
+                && result.directory().isPresent()
+                && remarks.size() < MAX_KEPT_RUNS;
+        String whole = keep ? remark + "; see " + result.runPath() : remark;
+        if (!keep) {
+            result.deleteRun();
+        }
+        remarks.add(planned.key() + " was " + whole);
+        return repeated.get().with(new Remark(whole));
+    }
+
+    /** A later delay, such as a pause during the check, has not affected the cluster. */
+    private static Instant endOfRecording(RunSummary result) {
+        return result.directory()
+                .map(run -> run.history().toFile().lastModified())
+                .filter(millis -> millis > 0)
+                .map(Instant::ofEpochMilli)
+                .orElseGet(Instant::now);
     }
 
     /** Returns a line for each run that was repeated. */
@@ -143,9 +163,8 @@ public final class SharedMachine {
                 double used =
                         running.values().stream().mapToDouble(Started::share).sum();
                 if (key.equals(waiting.peekFirst()) && used + share <= 1 + ROUNDING) {
-                    running.replaceAll((_, other) -> new Started(other.share, other.delaysBefore, true));
-                    running.put(
-                            key, new Started(share, mayRepeat(planned) ? delays.getAsLong() : 0, !running.isEmpty()));
+                    running.replaceAll((_, other) -> new Started(other.share, other.time, true));
+                    running.put(key, new Started(share, Instant.now(), !running.isEmpty()));
                     cautiousRuns = Math.max(0, cautiousRuns - 1);
                     return true;
                 }

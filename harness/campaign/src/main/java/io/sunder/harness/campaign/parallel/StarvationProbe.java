@@ -3,7 +3,9 @@ package io.sunder.harness.campaign.parallel;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
+import java.time.Instant;
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * Detects that the machine starves its threads. A thread alternately sleeps and computes, and measures how much longer
@@ -18,22 +20,30 @@ public final class StarvationProbe implements AutoCloseable {
     /** A quarter of Sunder's {@code replica.lag.time.max.ms}, and above the delays of one light run on each core. */
     private static final Duration MAX_DELAY = Duration.ofMillis(250);
 
-    private final AtomicLong delays = new AtomicLong();
+    /** The beginning of each round that took too long. */
+    private final NavigableSet<Instant> delays = new ConcurrentSkipListSet<>();
+
     private final Thread thread =
             Thread.ofPlatform().daemon().name("starvation-probe").unstarted(this::watch);
 
-    /** Returns how often the thread has been delayed too long. The first call starts it. */
-    public synchronized long delays() {
+    /** Starts the thread, unless it has been started. */
+    public synchronized void start() {
         if (thread.getState() == Thread.State.NEW) {
             thread.start();
         }
-        return delays.get();
+    }
+
+    /** Returns whether the thread was delayed too long at some time in a period. */
+    public boolean starvedBetween(Instant from, Instant to) {
+        Instant next = delays.ceiling(from);
+        return next != null && !next.isAfter(to);
     }
 
     private void watch() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         try {
             while (true) {
+                Instant round = Instant.now();
                 long start = System.nanoTime();
                 Thread.sleep(SLEEP);
                 long end = threads.getCurrentThreadCpuTime() + WORK.toNanos();
@@ -42,7 +52,7 @@ public final class StarvationProbe implements AutoCloseable {
                 }
                 long delay = System.nanoTime() - start - SLEEP.plus(WORK).toNanos();
                 if (delay > MAX_DELAY.toNanos()) {
-                    delays.incrementAndGet();
+                    delays.add(round);
                 }
             }
         } catch (InterruptedException closed) {

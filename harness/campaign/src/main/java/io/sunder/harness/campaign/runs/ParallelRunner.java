@@ -91,6 +91,16 @@ public final class ParallelRunner {
     }
 
     /**
+     * Executes one run on the calling thread.
+     *
+     * @return empty if the runner was stopped, unless the partial run is invalid: it cannot show that the cluster is
+     *     correct, but an anomaly in it is real
+     */
+    public Optional<RunSummary> test(PlannedRun planned) throws InterruptedException {
+        return run(planned, partial -> partial.hasVerdict(Outcome.INVALID));
+    }
+
+    /**
      * Executes the runs in order of the list, {@code jobs} at a time, until all have ended or the runner is stopped.
      * Unlike {@link #resume}, this method saves no results.
      */
@@ -170,8 +180,7 @@ public final class ParallelRunner {
             }
             PlannedRun planned = next.get();
             inform(() -> listener.started(planned));
-            // A partial run cannot show that the cluster is correct, but an anomaly in it is real.
-            Optional<RunSummary> result = run(planned, partial -> partial.hasVerdict(Outcome.INVALID));
+            Optional<RunSummary> result = test(planned);
             if (result.isPresent()) {
                 RunSummary concluded = conclusion.apply(planned, result.get());
                 inform(() -> listener.completed(planned, concluded));

@@ -114,7 +114,7 @@ public record RunFindings(
     }
 
     /** Returns whether the groups contain all violations, given as numbers by anomaly name. */
-    boolean cover(Map<String, Long> violations) {
+    public boolean cover(Map<String, Long> violations) {
         Map<String, Long> counts = groups.stream()
                 .collect(Collectors.toMap(
                         group -> group.signature().anomaly().json(), ViolationGroup::count, Long::sum));

@@ -4,15 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.Results.Status;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunOutcome.Checked;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.UnknownReason.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,7 +44,9 @@ class InterferenceTest {
     @Test
     void aSafetyViolationOrACrashAlwaysStands() {
         for (AnomalyKind kind : AnomalyKind.values()) {
-            if (kind.guarantee() != Guarantee.AVAILABILITY || kind == AnomalyKind.NODE_EXIT) {
+            if (kind.guarantee() != Guarantee.AVAILABILITY
+                    || kind == AnomalyKind.NODE_EXIT
+                    || kind == AnomalyKind.HANGING_TRANSACTION) {
                 assertThat(voiding(found(kind))).as(kind.json()).isEmpty();
                 assertThat(voiding(found(kind, AnomalyKind.NO_PROGRESS), Kind.RATE_NOT_OFFERED))
                         .isEmpty();
@@ -80,9 +93,41 @@ class InterferenceTest {
     }
 
     @Test
-    void missedHeartbeatsShowStarvation() {
-        assertThat(Interference.of(false, false, List.of(Kind.MISSED_HEARTBEATS)))
-                .isEqualTo(Interference.STARVED);
-        assertThat(Interference.of(true, false, List.of(Kind.STALLED))).isEqualTo(Interference.SHARED);
+    void starvationDoesNotMeetAnExpectation() {
+        ExpectedVerdict invalid = Results.control(1, Status.VALID).expected();
+        Function<RunSummary, RunSummary> expecting =
+                run -> new RunSummary(run.key(), invalid, run.outcome(), 0, "", List.of());
+
+        assertThat(voiding(expecting.apply(found(AnomalyKind.UNAVAILABLE)))).containsExactly(Interference.STARVED);
+        assertThat(voiding(expecting.apply(found(AnomalyKind.LOST_WRITE)))).isEmpty();
+    }
+
+    @Test
+    void anAbortedRunWithAHistoryStands(@TempDir Path folder) throws IOException {
+        Files.createFile(RunDirectory.of(folder).history());
+
+        assertThat(voiding(Results.inconclusive("a", 1, Status.HARNESS_ERROR).movedTo(folder.toString())))
+                .isEmpty();
+    }
+
+    @Test
+    void aViolatedGuaranteeStandsEvenIfOnlyAnOutageIsListed() {
+        Guarantees lost = Results.checked("a", 1, Results.ALLOWED_LOSS.resolveSibling("lost-write.jsonl"))
+                .guarantees();
+        Checked outage = found(AnomalyKind.UNAVAILABLE).outcome().checked();
+        Checked both = new Checked(
+                outage.verdict(),
+                "",
+                outage.violations(),
+                outage.groups(),
+                List.of(),
+                outage.liveness(),
+                List.of(),
+                lost,
+                Optional.empty(),
+                Set.of(),
+                outage.figures());
+
+        assertThat(voiding(RunSummary.of(new RunKey("a", 1), both, ""))).isEmpty();
     }
 }

@@ -18,11 +18,13 @@ import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
@@ -33,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 class SharedMachineTest {
     private final OngoingRuns runs = new OngoingRuns(RunReporter::new);
     private final AtomicLong nanos = new AtomicLong();
-    private final AtomicLong delays = new AtomicLong();
+    private final List<Instant> delays = new CopyOnWriteArrayList<>();
     private final List<RunKey> repeated = new ArrayList<>();
     private Supplier<RunSummary> repetition = () -> Results.valid("light", 1);
     private final ParallelRunner runner = new ParallelRunner(
@@ -44,8 +46,12 @@ class SharedMachineTest {
             },
             nanos::get);
     private final TimeBudget budget = runner.startBudget(Duration.ofHours(1));
-    private final SharedMachine machine =
-            new SharedMachine(Map.of("light", 0.5, "heavy", 1.0), true, runner, delays::get, (_, _) -> {});
+    private final SharedMachine machine = new SharedMachine(
+            Map.of("light", 0.5, "heavy", 1.0),
+            true,
+            runner,
+            (from, _) -> delays.stream().anyMatch(time -> !time.isBefore(from)),
+            (_, _) -> {});
 
     private static PlannedRun planned(String name, long seed) {
         return PlannedRun.of(new RunSettings(
@@ -118,7 +124,7 @@ class SharedMachineTest {
     @Test
     void aStarvedRunIsRepeatedAloneEvenAfterTheBudgetAndLaterRunsGetMoreRoom() throws InterruptedException {
         assertThat(List.of(start("light", 1), start("light", 2))).allMatch(CompletableFuture::isDone);
-        delays.incrementAndGet();
+        delays.add(Instant.now());
         nanos.set(Duration.ofHours(2).toNanos());
         var settled = inBackground(() -> machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE)));
         assertThat(repeated).isEmpty();
@@ -137,11 +143,11 @@ class SharedMachineTest {
     @Test
     void theRepetitionIsFinalEvenIfItIsStarvedToo() throws InterruptedException {
         repetition = () -> {
-            delays.incrementAndGet();
+            delays.add(Instant.now());
             return found(AnomalyKind.NO_PROGRESS);
         };
         assertThat(start("light", 1)).isDone();
-        delays.incrementAndGet();
+        delays.add(Instant.now());
 
         RunSummary result = machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE));
 
@@ -156,7 +162,7 @@ class SharedMachineTest {
             return Results.valid("light", 1);
         };
         assertThat(start("light", 1)).isDone();
-        delays.incrementAndGet();
+        delays.add(Instant.now());
 
         assertThat(machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE))
                         .result())
@@ -164,8 +170,22 @@ class SharedMachineTest {
     }
 
     @Test
+    void aViolationOfAStoppedRepetitionCounts() throws InterruptedException {
+        repetition = () -> {
+            runs.stop();
+            return found(AnomalyKind.LOST_WRITE);
+        };
+        assertThat(start("light", 1)).isDone();
+        delays.add(Instant.now());
+
+        assertThat(machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE))
+                        .violations())
+                .containsOnlyKeys("lost-write");
+    }
+
+    @Test
     void starvationBeforeARunExcusesNothing() throws InterruptedException {
-        delays.incrementAndGet();
+        delays.add(Instant.now().minusSeconds(1));
         assertThat(start("light", 1)).isDone();
 
         assertThat(machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE))

@@ -7,6 +7,8 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.FileAppender;
+import ch.qos.logback.core.filter.Filter;
+import ch.qos.logback.core.spi.FilterReply;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.evidence.NodeData;
 import io.sunder.harness.error.RunException;
@@ -378,6 +380,9 @@ public final class RunDirectory {
 
     /** Copies the log output of the harness and its Kafka clients into the run directory. */
     public static final class RunLog implements AutoCloseable {
+        /** The log of the run that has started a thread. */
+        private static final ThreadLocal<RunLog> OWNER = new InheritableThreadLocal<>();
+
         private final Logger root;
         private final FileAppender<ILoggingEvent> appender = new FileAppender<>();
         private final ClientLogLimit limit = new ClientLogLimit();
@@ -397,6 +402,16 @@ public final class RunDirectory {
             appender.setContext(context);
             appender.setFile(file.toString());
             appender.setEncoder(encoder);
+            OWNER.set(this);
+            appender.addFilter(new Filter<>() {
+                @Override
+                public FilterReply decide(ILoggingEvent event) {
+                    RunLog owner = OWNER.get();
+                    // A thread that outlives its run may work for any other.
+                    boolean ofAnother = owner != null && !RunLog.this.equals(owner) && owner.appender.isStarted();
+                    return ofAnother ? FilterReply.DENY : FilterReply.NEUTRAL;
+                }
+            });
             appender.addFilter(limit);
             appender.start();
             root = context.getLogger(Logger.ROOT_LOGGER_NAME);

@@ -34,6 +34,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +52,9 @@ public final class ClassDataArchive {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(60);
     private static final int HEAP_MB = 256;
     private static final String CLASS_LIST = ".classes";
+
+    /** Parallel runs wait for the archive. Closing a second channel would also release the lock of its file. */
+    private static final Lock CREATION = new ReentrantLock();
 
     private final Path directory;
     private final List<Path> classPath;
@@ -100,27 +105,30 @@ public final class ClassDataArchive {
     }
 
     /**
-     * Returns the archive, creating it if necessary. Empty if another run is creating it or creation fails. A failure
+     * Returns the archive, creating it if necessary. Empty if another JVM is creating it or creation fails. A failure
      * is recorded, because an attempt takes ten seconds.
      */
     Optional<Path> findOrCreate(JvmTarget target, ClusterProgress progress) {
         if (find().isPresent() || Files.exists(file(".failed"))) {
             return find();
         }
+        CREATION.lock();
         try {
             Files.createDirectories(directory);
             try (FileChannel channel =
                             FileChannel.open(file(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     var lock = channel.tryLock()) {
-                if (lock != null && find().isEmpty()) {
+                if (lock != null && find().isEmpty() && !Files.exists(file(".failed"))) {
                     progress.step("preparing class data so that nodes start faster (once for this Kafka and Java)");
                     create(target);
                 }
             }
         } catch (OverlappingFileLockException e) {
-            LOG.info("another cluster in this process is creating the class data archive");
+            LOG.info("another class loader in this process is creating the class data archive");
         } catch (IOException e) {
             LOG.warn("nodes start without a class data archive: {}", e.toString());
+        } finally {
+            CREATION.unlock();
         }
         return find();
     }

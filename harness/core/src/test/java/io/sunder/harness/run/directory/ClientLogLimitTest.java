@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -41,6 +42,26 @@ class ClientLogLimitTest {
         assertThat(lines).filteredOn(line -> line.contains("established")).hasSize(ClientLogLimit.MAX_PER_KIND);
         assertThat(lines).anyMatch(line -> line.contains("throttled for 1179648 ms"));
         assertThat(lines).last().asString().contains("repeated messages");
+    }
+
+    @Test
+    void aLogHasNoMessagesOfAParallelRun() throws IOException {
+        Path other = directory.resolve("other.log");
+        List<String> lines = logged(() -> {
+            onNewThread(() -> {
+                try (var _ = new RunDirectory.RunLog(other)) {
+                    onNewThread(() -> CLIENT.warn("of the other run"));
+                }
+            });
+            onNewThread(() -> CLIENT.warn("of this run"));
+        });
+
+        assertThat(lines).singleElement().asString().endsWith("of this run");
+        assertThat(other).content().contains("of the other run");
+    }
+
+    private static void onNewThread(Runnable task) {
+        CompletableFuture.runAsync(task, Thread.ofPlatform()::start).join();
     }
 
     @Test
