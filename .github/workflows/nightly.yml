@@ -1,4 +1,4 @@
-# The third test tier: one job for each part of .ci/nightly. The last job commits the passes to .ci/nightly.tsv.
+# The third test tier: one job for each part of .ci/nightly.
 name: nightly
 on:
   schedule:
@@ -46,35 +46,3 @@ jobs:
       - uses: ./.github/actions/tier
         with:
           command: .ci/nightly ${{ needs.parts.outputs.share }} ${{ matrix.part }}
-      - name: Extract the new rows
-        env:
-          PART: ${{ matrix.part }}
-        # This fails if the pass was not recorded.
-        run: git diff .ci/nightly.tsv | sed -n 's/^+\([a-z]\)/\1/p' | grep . >"$RUNNER_TEMP/$PART.tsv"
-      - uses: actions/upload-artifact@v7
-        with:
-          name: pass-${{ matrix.part }}
-          path: ${{ runner.temp }}/${{ matrix.part }}.tsv
-
-  record:
-    needs: part
-    if: ${{ !cancelled() }}
-    runs-on: ubuntu-latest
-    permissions:
-      contents: write
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          ref: ${{ github.ref }} # the branch may have advanced during the tests
-      - uses: actions/download-artifact@v8
-        with:
-          pattern: pass-*
-          merge-multiple: true
-          path: passes
-      - name: Commit the new rows
-        run: |
-          shopt -s nullglob
-          LC_ALL=C sort -u -k 1,1 -o .ci/nightly.tsv passes/*.tsv .ci/nightly.tsv
-          git diff --quiet && exit
-          git -c user.name=nightly -c user.email=nightly@users.noreply.github.com commit -m "Record the nightly passes" .ci/nightly.tsv
-          git push
