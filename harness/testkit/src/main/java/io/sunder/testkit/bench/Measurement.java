@@ -46,7 +46,7 @@ enum Measurement {
 
     /** Returns the arguments of the launcher or, in a clone, the whole command. */
     List<String> words() {
-        return List.of(command.split(" "));
+        return List.of(command.split(" ", -1));
     }
 
     /** Returns whether an exit code shows that all of the work was done. An analysis may have any verdict. */

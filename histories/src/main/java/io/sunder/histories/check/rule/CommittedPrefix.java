@@ -60,7 +60,7 @@ public final class CommittedPrefix {
 
         @Override
         public int hashCode() {
-            return Long.hashCode(sinceEvent) * 31 + level.ordinal();
+            return Long.hashCode(sinceEvent);
         }
     }
 

@@ -42,9 +42,9 @@ public final class RunLoad {
             return 1;
         }
         int jvms = scenario.cluster().brokers() + scenario.cluster().controllers() + 1;
-        long bytes = (long) jvms * (new JvmSizing(scenario).heapMb() + NATIVE_MB) << 20;
+        long bytes = ((long) jvms * (new JvmSizing(scenario).heapMb() + NATIVE_MB)) << 20;
         double cores = compared || limitsTimes(scenario.limits()) ? jvms : Math.min(jvms, cores(scenario, jvms));
-        double share = Math.max(cores / machine.cores(), bytes / (USABLE_MEMORY * machine.memoryBytes()));
+        double share = Math.max(cores / machine.cores(), (double) bytes / machine.memoryBytes() / USABLE_MEMORY);
         return Math.clamp(share, 1.0 / MAX_RUNS, 1);
     }
 
@@ -52,7 +52,7 @@ public final class RunLoad {
         double rate = scenario.workload().get(Workload.RATE);
         double sends = rate == 0 ? Double.POSITIVE_INFINITY : rate;
         return DoubleStream.of(
-                        Math.max(1, Math.round(jvms / JVMS_PER_CORE)),
+                        Math.max(1, Math.rint(jvms / JVMS_PER_CORE)),
                         sends / SENDS_PER_CORE,
                         sends * scenario.workload().payloads().maxBytes() / BYTES_PER_SECOND_AND_CORE,
                         scenario.plannedPartitions().size() / PARTITIONS_PER_CORE)

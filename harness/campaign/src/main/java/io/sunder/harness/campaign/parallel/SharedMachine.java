@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Starts each run of a campaign when the machine has room for it, and repeats a run alone if the machine may have
@@ -103,8 +104,7 @@ public final class SharedMachine {
         }
         String remark = "repeated alone, because "
                 + (interference == Interference.STARVED ? "the machine starved it" : "other runs ran beside it")
-                + "; at first " + result.reason().lines().findFirst().orElse("")
-                + (result.violations().isEmpty() ? "" : " (" + result.anomalies() + ")");
+                + "; at first " + describe(result);
         listener.repeating(result, remark);
         if (!admit(planned, true, () -> false)) {
             return result;
@@ -124,6 +124,16 @@ public final class SharedMachine {
         }
         remarks.add(planned.key() + " was " + whole);
         return repeated.get().with(new Remark(whole));
+    }
+
+    private static String describe(RunSummary result) {
+        List<String> found = Stream.concat(Stream.of(result.anomalies()), result.findings().gaps().stream())
+                .filter(text -> !text.isEmpty())
+                .toList();
+        return (found.isEmpty() ? result.reason() : result.status() + ": " + String.join("; ", found))
+                .lines()
+                .findFirst()
+                .orElse("");
     }
 
     /** A later delay, such as a pause during the check, has not affected the cluster. */
