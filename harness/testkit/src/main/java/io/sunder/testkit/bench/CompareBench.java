@@ -3,6 +3,7 @@ package io.sunder.testkit.bench;
 import com.sun.management.OperatingSystemMXBean;
 import io.sunder.harness.cli.SampleHistory;
 import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
@@ -21,6 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -60,12 +62,11 @@ public final class CompareBench implements Callable<Integer> {
             description = "Number of measurements, of which the median is reported (default: 1 to 5, by their length).")
     private Optional<Integer> times = Optional.empty();
 
-    @Option(
-            names = "--folder",
-            paramLabel = "DIR",
-            description =
-                    "The directory for the inputs, which are reused, and for bench.log (default: ${DEFAULT-VALUE}).")
-    private Path folder = Path.of("store/bench");
+    @Mixin
+    private SharedOptions.Scratch scratch = new SharedOptions.Scratch();
+
+    /** Has the inputs and the output of all commands. It is kept after a failure. */
+    private Path folder = Path.of("");
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -76,7 +77,7 @@ public final class CompareBench implements Callable<Integer> {
                 throw new UsageException(checkout + " is no checkout of Sunder");
             }
         }
-        folder = Files.createDirectories(folder).toAbsolutePath();
+        folder = Files.createTempDirectory(scratch.directory, "sunder-bench-").toAbsolutePath();
         for (Path checkout : checkouts) {
             execute(sunder(checkout, List.of("setup", "fetch")), code -> code == 0);
         }
@@ -97,6 +98,7 @@ public final class CompareBench implements Callable<Integer> {
                     median(after),
                     median(after) / median(before));
         }
+        DirectoryTree.delete(folder);
         return ExitCode.VALID;
     }
 

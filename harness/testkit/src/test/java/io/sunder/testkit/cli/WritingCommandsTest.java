@@ -79,6 +79,7 @@ class WritingCommandsTest {
             "--partial-read-back",
             "--compare",
             "--kafka-home",
+            "bench compare CHECKOUT",
             "import FILE",
             "merge DIR",
             "init --from",
