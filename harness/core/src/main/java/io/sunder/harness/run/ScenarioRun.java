@@ -9,7 +9,7 @@ import io.sunder.harness.link.trace.TraceRecorder;
 import io.sunder.harness.run.admin.ClusterAdmin;
 import io.sunder.harness.run.admin.RunGroups;
 import io.sunder.harness.run.admin.RunTopics;
-import io.sunder.harness.run.directory.RunDirectory.RunLog;
+import io.sunder.harness.run.directory.RunLog;
 import io.sunder.harness.run.directory.RunSecrets;
 import io.sunder.harness.run.observe.ContractObserver;
 import io.sunder.harness.run.observe.ControllerObserver;

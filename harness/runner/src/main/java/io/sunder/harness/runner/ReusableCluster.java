@@ -7,6 +7,7 @@ import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.run.admin.RunTopics;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.directory.RunLog;
 import io.sunder.harness.run.phase.FailedStartException;
 import io.sunder.harness.run.phase.RunListener;
 import io.sunder.harness.run.phase.TestBed;
@@ -106,7 +107,7 @@ public final class ReusableCluster implements AutoCloseable {
                 RunDirectory.create(given.store(), given.scenario().name(), Instant.now());
         listener.created(directory);
         Seal.ofThisUser().write(directory.scenario(), ScenarioWriter.file(given.scenario()));
-        RunDirectory.RunLog log = new RunDirectory.RunLog(directory.log());
+        RunLog log = new RunLog(directory.log());
         try {
             new ScenarioRun(runner.context(directory), given.scenario(), /* keepTopics= */ true)
                     .recordOn(bed, topics, listener);

@@ -21,7 +21,7 @@ class ClientLogLimitTest {
 
     private List<String> logged(Runnable logging) throws IOException {
         Path file = directory.resolve("sunder.log");
-        RunDirectory.RunLog log = new RunDirectory.RunLog(file);
+        RunLog log = new RunLog(file);
         try {
             logging.run();
         } finally {
@@ -49,7 +49,7 @@ class ClientLogLimitTest {
         Path other = directory.resolve("other.log");
         List<String> lines = logged(() -> {
             onNewThread(() -> {
-                try (var _ = new RunDirectory.RunLog(other)) {
+                try (var _ = new RunLog(other)) {
                     onNewThread(() -> CLIENT.warn("of the other run"));
                 }
             });
