@@ -6,7 +6,7 @@ about: >
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]
 # One send at a time, without a retry: another write would make the leader update its high watermark.
-workload: {name: log, producers: 1, in-flight: 1, consumers: 1, rate: 200,
+workload: {name: log, producers: 1, in-flight: 1, consumers: 1, rate: 50,
            producer: {request.timeout.ms: 18000, delivery.timeout.ms: 20000}}
 unchecked-settings: [rate] # with in-flight, only an upper limit
 time-limit: 16s
