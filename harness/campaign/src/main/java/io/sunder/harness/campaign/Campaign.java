@@ -2,6 +2,7 @@ package io.sunder.harness.campaign;
 
 import io.sunder.harness.broker.InternalNames;
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.parallel.Repetitions;
 import io.sunder.harness.campaign.parallel.SharedMachine;
 import io.sunder.harness.campaign.parallel.StarvationProbe;
 import io.sunder.harness.campaign.runs.JobFile;
@@ -290,7 +291,9 @@ public final class Campaign {
         Map<String, Double> shares = jobs.isPresent() || budget.isZero()
                 ? scenarios.names().stream().collect(Collectors.toMap(name -> name, _ -> 1.0 / jobs.orElse(1)))
                 : scenarios.shares();
-        SharedMachine machine = new SharedMachine(shares, jobs.isEmpty(), runner, starved, listener);
+        SharedMachine machine = new SharedMachine(shares, jobs.isEmpty(), runner);
+        Repetitions repetitions =
+                new Repetitions(machine, runner, starved, new KeepPolicy(keepAll, runsWithNodes, List.of()), listener);
         if (entries.size() <= FEW_RUNS_PER_JOB * machine.jobs()) {
             scenarios.runtimes().forEach(ClusterRuntime::expectFewRuns);
         }
@@ -305,12 +308,12 @@ public final class Campaign {
                     return missing.next();
                 },
                 machine.jobs(),
-                (run, result) ->
-                        results.add(keep.apply(triage.classify(machine.settle(run, result), CampaignJob.origin(run)))),
+                (run, result) -> results.add(
+                        keep.apply(triage.classify(repetitions.settle(run, result), CampaignJob.origin(run)))),
                 listener);
         triage.finish();
         triage.save();
-        return machine.remarks();
+        return repetitions.remarks();
     }
 
     /** Returns the number of runs that this campaign, or its shard, has with some scenarios. */

@@ -81,8 +81,9 @@ enum Interference {
         // A verdict does not list the consequences of a permitted anomaly beside a violation, but its guarantees do.
         boolean hasUnlisted = result.guarantees().results().stream()
                 .filter(one -> one.guarantee() != Guarantee.AVAILABILITY)
-                .anyMatch(one ->
-                        one.status() == Status.VIOLATED || (one.status() == Status.UNDECIDED && unknown.isEmpty()));
+                .anyMatch(one -> one.status() == Status.VIOLATED
+                        || (one.status() == Status.UNDECIDED
+                                && !result.findings().gaps().contains(one.summary())));
         return others.isEmpty()
                 ? !hasUnlisted
                 : others.stream().allMatch(group -> result.statusOf(group) == FindingStatus.EXPECTED);

@@ -12,7 +12,10 @@ import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.DurabilitySettings;
+import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.Guarantees;
+import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.UnknownReason.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,20 +117,37 @@ class InterferenceTest {
     void aViolatedGuaranteeStandsEvenIfOnlyAnOutageIsListed() {
         Guarantees lost = Results.checked("a", 1, Results.ALLOWED_LOSS.resolveSibling("lost-write.jsonl"))
                 .guarantees();
+
+        assertThat(voiding(outageWith(lost, List.of()))).isEmpty();
+    }
+
+    @Test
+    void anUndecidedGuaranteeStandsUnlessAnExplainedReasonIsItsCause() {
+        GuaranteeResult durability =
+                new GuaranteeResult(Guarantee.DURABILITY, GuaranteeResult.Status.UNDECIDED, "no final read", List.of());
+        Guarantees undecided = new Guarantees(
+                "", List.of(), RecordCounts.NONE, List.of(durability), List.of(), DurabilitySettings.NONE);
+
+        assertThat(voiding(outageWith(undecided, List.of("a fault had no effect")), Kind.FAULT_WITHOUT_EFFECT))
+                .isEmpty();
+        assertThat(voiding(outageWith(undecided, List.of("no final read")), Kind.NO_FINAL_READ))
+                .containsExactly(Interference.STARVED);
+    }
+
+    private static RunSummary outageWith(Guarantees guarantees, List<String> gaps) {
         Checked outage = found(AnomalyKind.UNAVAILABLE).outcome().checked();
         Checked both = new Checked(
                 outage.verdict(),
                 "",
                 outage.violations(),
                 outage.groups(),
-                List.of(),
+                gaps,
                 outage.liveness(),
                 List.of(),
-                lost,
+                guarantees,
                 Optional.empty(),
                 Set.of(),
                 outage.figures());
-
-        assertThat(voiding(RunSummary.of(new RunKey("a", 1), both, ""))).isEmpty();
+        return RunSummary.of(new RunKey("a", 1), both, "");
     }
 }

@@ -5,17 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.Results.Status;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSource;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.report.RunReporter;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +34,9 @@ import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Timeout(60)
 class SharedMachineTest {
@@ -46,11 +53,16 @@ class SharedMachineTest {
             },
             nanos::get);
     private final TimeBudget budget = runner.startBudget(Duration.ofHours(1));
-    private final SharedMachine machine = new SharedMachine(
-            Map.of("light", 0.5, "heavy", 1.0),
-            true,
+    private final List<RunSummary> kept = new ArrayList<>();
+    private final SharedMachine machine = new SharedMachine(Map.of("light", 0.5, "heavy", 1.0), true, runner);
+    private final Repetitions repetitions = new Repetitions(
+            machine,
             runner,
             (from, _) -> delays.stream().anyMatch(time -> !time.isBefore(from)),
+            run -> {
+                kept.add(run);
+                return run;
+            },
             (_, _) -> {});
 
     private static PlannedRun planned(String name, long seed) {
@@ -91,7 +103,7 @@ class SharedMachineTest {
     }
 
     private void pass(String name, long seed) throws InterruptedException {
-        machine.settle(planned(name, seed), Results.valid(name, seed));
+        repetitions.settle(planned(name, seed), Results.valid(name, seed));
     }
 
     @Test
@@ -126,14 +138,14 @@ class SharedMachineTest {
         assertThat(List.of(start("light", 1), start("light", 2))).allMatch(CompletableFuture::isDone);
         delays.add(Instant.now());
         nanos.set(Duration.ofHours(2).toNanos());
-        var settled = inBackground(() -> machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE)));
+        var settled = inBackground(() -> repetitions.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE)));
         assertThat(repeated).isEmpty();
 
         pass("light", 2);
 
         assertThat(settled.join().result()).isEqualTo(Result.PASSED);
         assertThat(settled.join().details()).singleElement().asString().contains("starved", "invalid");
-        assertThat(machine.remarks()).singleElement().asString().contains("light seed 1");
+        assertThat(repetitions.remarks()).singleElement().asString().contains("light seed 1");
         nanos.set(0);
         assertThat(start("light", 3)).isDone();
         assertThat(start("light", 4)).isNotDone();
@@ -149,7 +161,7 @@ class SharedMachineTest {
         assertThat(start("light", 1)).isDone();
         delays.add(Instant.now());
 
-        RunSummary result = machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE));
+        RunSummary result = repetitions.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE));
 
         assertThat(result.violations()).containsOnlyKeys("no-progress");
         assertThat(repeated).hasSize(1);
@@ -164,7 +176,8 @@ class SharedMachineTest {
         assertThat(start("light", 1)).isDone();
         delays.add(Instant.now());
 
-        assertThat(machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE))
+        assertThat(repetitions
+                        .settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE))
                         .result())
                 .isEqualTo(Result.FAILED);
     }
@@ -178,7 +191,8 @@ class SharedMachineTest {
         assertThat(start("light", 1)).isDone();
         delays.add(Instant.now());
 
-        assertThat(machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE))
+        assertThat(repetitions
+                        .settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE))
                         .violations())
                 .containsOnlyKeys("lost-write");
     }
@@ -188,9 +202,66 @@ class SharedMachineTest {
         delays.add(Instant.now().minusSeconds(1));
         assertThat(start("light", 1)).isDone();
 
-        assertThat(machine.settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE))
+        assertThat(repetitions
+                        .settle(planned("light", 1), found(AnomalyKind.UNAVAILABLE))
                         .result())
                 .isEqualTo(Result.FAILED);
         assertThat(repeated).isEmpty();
+    }
+
+    @Test
+    void starvationWhileTheNodesStartExcusesNoLaterStall(@TempDir Path folder) throws Exception {
+        assertThat(start("light", 1)).isDone();
+        Instant delay = Instant.now();
+        delays.add(delay);
+        // The clock of a file system is coarse.
+        Awaitility.await().until(() -> Instant.now().isAfter(delay.plusMillis(50)));
+        Files.createFile(RunDirectory.of(folder).history());
+
+        RunSummary result = repetitions.settle(
+                planned("light", 1), found(AnomalyKind.NO_PROGRESS).movedTo(folder.toString()));
+
+        assertThat(result.result()).isEqualTo(Result.FAILED);
+        assertThat(repeated).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNKNOWN", "HARNESS_ERROR"})
+    void aRepetitionThatShowsNothingDoesNotReplaceAFailure(Status status) throws InterruptedException {
+        repetition = () -> Results.inconclusive("light", 1, status);
+        assertThat(start("light", 1)).isDone();
+        delays.add(Instant.now());
+
+        RunSummary result = repetitions.settle(planned("light", 1), found(AnomalyKind.NO_PROGRESS));
+
+        assertThat(result.violations()).containsOnlyKeys("no-progress");
+        assertThat(result.details()).singleElement().asString().contains("that stands", "no port free");
+    }
+
+    @Test
+    void anExpectedOutageIsNotShownByTwoStarvedRuns() throws InterruptedException {
+        RunSummary outage = found(AnomalyKind.UNAVAILABLE);
+        ExpectedVerdict invalid = Results.control(1, Status.VALID).expected();
+        repetition = () -> {
+            delays.add(Instant.now());
+            return new RunSummary(outage.key(), invalid, outage.outcome(), 0, "", List.of());
+        };
+        assertThat(start("light", 1)).isDone();
+
+        assertThat(repetitions.settle(planned("light", 1), repetition.get()).result())
+                .isEqualTo(Result.UNKNOWN);
+    }
+
+    @Test
+    void aReplacedRunWithFindingsIsKeptHoweverManyCameBefore() throws InterruptedException {
+        for (int i = 0; i < 20; i++) {
+            assertThat(start("light", 1)).isDone();
+            delays.add(Instant.now());
+            repetitions.settle(
+                    planned("light", 1), found(AnomalyKind.NO_PROGRESS).movedTo("run-" + i));
+        }
+
+        assertThat(kept).hasSize(20);
+        assertThat(repetitions.remarks().getLast()).endsWith("see run-19");
     }
 }
