@@ -115,7 +115,13 @@ public final class CompareBench implements Callable<Integer> {
                     SampleHistory.write(folder.resolve("plain.jsonl"), PLAIN_EVENTS);
                 }
             }
-            case QUICKSTART -> record(checkouts.getFirst(), "quickstart", "small", ExitCode.VALID);
+            case QUICKSTART -> {
+                record(checkouts.getFirst(), "quickstart", "small", ExitCode.VALID);
+                if (!Files.exists(folder.resolve("small.edn"))) {
+                    List<String> export = List.of("export", "small/latest", "-o", "small.edn");
+                    execute(sunder(checkouts.getFirst(), export), code -> code == 0);
+                }
+            }
             case LARGE -> {
                 Files.writeString(folder.resolve("large.yaml"), LARGE_SCENARIO);
                 record(checkouts.getFirst(), "large.yaml", "large", ExitCode.INVALID);

@@ -9,6 +9,7 @@ enum Measurement {
     LIST(5, Input.NONE, "list scenarios"),
     DRY_RUN(5, Input.NONE, "run --dry-run"),
     CHECK_PLAIN(5, Input.PLAIN, "check plain.jsonl"),
+    CHECK_HISTORY(5, Input.QUICKSTART, "check small.edn"),
     CHECK_QUICKSTART(5, Input.QUICKSTART, "check small/latest"),
     CHECK_LARGE(3, Input.LARGE, "check large/latest"),
     EXPLAIN_LARGE(3, Input.LARGE, "explain large/latest"),
@@ -25,6 +26,7 @@ enum Measurement {
         NONE,
         /** A million generated events. */
         PLAIN,
+        /** A recorded run, and its history in the format that Jepsen reads. */
         QUICKSTART,
         /** A recorded run that has lost records, with as many events as the machine can record in 20 seconds. */
         LARGE,
