@@ -283,6 +283,23 @@ class FaultImpactTest {
         assertThat(verdict.outcome()).isEqualTo(outcome);
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, true, VALID", "5, true, UNKNOWN", "1, false, UNKNOWN"})
+    void aSlowStartDoesNotCountAgainstAnUpperLimitThatIsReachedLater(int rate, boolean limit, Verdict.Outcome outcome)
+            throws Exception {
+        for (int second = 0; second < 20; second += 4) {
+            sends(second, second + 1, 10);
+        }
+        begin(20, "delay f1");
+        sends(20, 40, 10);
+        end(40, "delay f1");
+
+        Verdict verdict =
+                check("load={'rate':%d,'open-loop':false,'written':true,'upper-limit':%b}".formatted(rate, limit));
+
+        assertThat(verdict.outcome()).isEqualTo(outcome);
+    }
+
     /** Adds 20 s in which a blocked producer invokes a send only when the previous one has been acknowledged. */
     private void blockedDuring(String fault, int latencySeconds, String atStart, String atEnd) {
         sends(0, 100, 10);

@@ -18,6 +18,7 @@ import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Warning;
 import io.sunder.histories.verdict.Warning.Advice;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -69,6 +70,11 @@ public final class OfferedLoad {
         double withoutFaults = upperLimit ? SHARE_OF_UPPER_LIMIT : FULL_SHARE;
         List<FaultImpact> rows = ImpactTable.of(history, run.partitions());
         Map<Part, SendTotals> parts = SendTotals.byPart(history);
+        // The time without faults may be only the first seconds, in which new JVMs answer slowly.
+        if (upperLimit
+                && reaches(parts.values(), withoutFaults * (double) load.get().rate())) {
+            return;
+        }
         for (int i = 0; i < rows.size(); i++) {
             FaultImpact row = rows.get(i);
             double required = (row.faults().isEmpty() ? withoutFaults : SHARE_DURING_FAULT)
@@ -88,6 +94,12 @@ public final class OfferedLoad {
                 return;
             }
         }
+    }
+
+    /** Only acknowledgements count, because sends that fail at once are offered at any rate. */
+    private static boolean reaches(Collection<SendTotals> parts, double perSecond) {
+        return parts.stream()
+                .anyMatch(part -> part.millis() / 1e3 >= MIN_SECONDS && part.acknowledgedPerSecond() >= perSecond);
     }
 
     private static double seconds(FaultImpact row) {

@@ -16,7 +16,7 @@ public final class RunLoad {
     /** One core suffices for a run that stays within all of these. The quickstart has five JVMs, with Sunder's. */
     private static final double JVMS_PER_CORE = 5;
 
-    private static final double SENDS_PER_CORE = 500;
+    private static final double SENDS_PER_CORE = 300;
     private static final double BYTES_PER_SECOND_AND_CORE = 1_000_000;
     private static final double PARTITIONS_PER_CORE = 50;
 

@@ -13,8 +13,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RunLoadTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            seed: 1                                                | false | 2   | 16  | 2
-            seed: 1                                                | false | 8   | 64  | 8
+            workload: {name: log, rate: 200}                       | false | 2   | 16  | 2
+            seed: 1                                                | false | 2   | 16  | 1
+            workload: {name: log, rate: 200}                       | false | 8   | 64  | 8
+            seed: 1                                                | false | 8   | 64  | 4
             seed: 1                                                | false | 128 | 512 | 16
             seed: 1                                                | false | 8   | 7   | 2
             seed: 1                                                | false | 1   | 1   | 1
@@ -22,7 +24,7 @@ class RunLoadTest {
             seed: 1                                                | true  | 16  | 64  | 3
             max-unavailable: 5s                                    | false | 4   | 64  | 1
             brokers: 7                                             | false | 8   | 64  | 4
-            workload: {name: log, rate: 1000}                      | false | 8   | 64  | 4
+            workload: {name: log, rate: 1000}                      | false | 8   | 64  | 2
             workload: {name: log, rate: 0}                         | false | 8   | 64  | 1
             workload: {name: log, rate: 100, record-size: 40000}   | false | 8   | 64  | 2
             topics: [{name: a, partitions: 200}]                   | false | 8   | 64  | 2
