@@ -1,6 +1,5 @@
 package io.sunder.harness.campaign;
 
-import io.sunder.harness.broker.InternalNames;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.parallel.Repetitions;
 import io.sunder.harness.campaign.parallel.SharedMachine;
@@ -256,25 +255,18 @@ public final class Campaign {
         try (CampaignDirectory directory = CampaignDirectory.lock(path, FolderKind.CAMPAIGN, inputs)) {
             ResultFile results = directory.results();
             Optional<String> caveat = fresh ? Optional.empty() : checkReuse(scenarios, plan, results);
-            prepare(directory, all, previous);
+            List<String> remarks = scenarios.remarks();
+            prepare(directory, all, remarks, previous);
             results.classify(baseline);
             CampaignJob job = new CampaignJob(scenarios, Set.copyOf(all.entries()), results, shard, baseline);
             List<String> repeated = perform(job, plan.entries(), runner, listener);
             directory.runs().unlink();
             CampaignReport own =
                     CampaignReport.of(plan, results, directory.runs()).withBaseline(baseline);
-            CampaignReport report = own.withRemarks(Stream.of(
-                            own.remarks().stream(),
-                            caveat.stream(),
-                            repeated.stream(),
-                            scenarios.skipped().stream(),
-                            scenarios.scenarios().stream()
-                                    .flatMap(each -> each.takenFrom().stream())
-                                    .flatMap(files -> files.describe().stream())
-                                    .distinct(),
-                            scenarios.targets().flatMap(target -> InternalNames.missingIn(target).stream()))
-                    .flatMap(lines -> lines)
-                    .toList());
+            CampaignReport report = own.withRemarks(
+                    Stream.of(own.remarks().stream(), caveat.stream(), repeated.stream(), remarks.stream())
+                            .flatMap(lines -> lines)
+                            .toList());
             return directory.summarize(
                     previous.map(earlier -> earlier.compare(report)).orElse(report));
         }
@@ -379,7 +371,8 @@ public final class Campaign {
                 "resumed: the results of an earlier call count, assuming that " + programs + " has not changed");
     }
 
-    private void prepare(CampaignDirectory directory, CampaignPlan all, Optional<EarlierCampaign> previous) {
+    private void prepare(
+            CampaignDirectory directory, CampaignPlan all, List<String> remarks, Optional<EarlierCampaign> previous) {
         JobFile identities = new JobFile(path);
         if (fresh) {
             directory.results().clear();
@@ -389,7 +382,7 @@ public final class Campaign {
             identities.clear();
         }
         directory.register(
-                new ShardFile(shard, all, Optional.empty(), List.of(), OptionalInt.empty()),
+                new ShardFile(shard, all, Optional.empty(), remarks, OptionalInt.empty()),
                 ", or start again with --fresh");
         previous.ifPresent(
                 earlier -> CampaignTrend.read(path).after(earlier.trend()).write(path));

@@ -1,7 +1,7 @@
 package io.sunder.harness.campaign;
 
 import io.sunder.harness.broker.ApacheKafka;
-import io.sunder.harness.broker.Target;
+import io.sunder.harness.broker.InternalNames;
 import io.sunder.harness.campaign.Campaign.RunConfigurer;
 import io.sunder.harness.campaign.parallel.RunLoad;
 import io.sunder.harness.campaign.runs.JobIdentity;
@@ -81,9 +81,20 @@ final class CampaignSources {
         return cells;
     }
 
-    /** Returns one line for each directory that has other files than scenarios. */
-    List<String> skipped() {
-        return List.copyOf(skipped);
+    /** Returns lines on the files that are no scenarios, on those of {@code from}, and on what a target lacks. */
+    List<String> remarks() {
+        return Stream.of(
+                        skipped.stream(),
+                        scenarios().stream()
+                                .flatMap(each -> each.takenFrom().stream())
+                                .flatMap(files -> files.describe().stream())
+                                .distinct(),
+                        scenarios().stream()
+                                .map(Scenario::target)
+                                .distinct()
+                                .flatMap(target -> InternalNames.missingIn(target).stream()))
+                .flatMap(lines -> lines)
+                .toList();
     }
 
     Set<String> names() {
@@ -139,12 +150,6 @@ final class CampaignSources {
             }
         });
         return shares;
-    }
-
-    Stream<Target> targets() {
-        return byName.values().stream()
-                .map(settings -> settings.scenario().target())
-                .distinct();
     }
 
     PlannedRun plan(RunKey planned) {

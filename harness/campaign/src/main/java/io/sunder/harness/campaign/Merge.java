@@ -116,7 +116,7 @@ public final class Merge {
         return first.hunted();
     }
 
-    /** Returns what the shards of a hunt have left out. */
+    /** Returns what the shards have assumed or left out. */
     public List<String> untested() {
         return shards.stream()
                 .flatMap(shard -> shard.file.untested().stream())
@@ -157,9 +157,7 @@ public final class Merge {
             previous.map(earlier -> earlier.trend().closed())
                     .orElse(CampaignTrend.EMPTY)
                     .write(path);
-            CampaignReport all = hunted().isPresent()
-                    ? hunts.report(this)
-                    : CampaignReport.of(plan(), directory.results(), directory.runs());
+            CampaignReport all = hunted().isPresent() ? hunts.report(this) : campaignReport(directory);
             boolean failedElsewhere = directory.results().latest().stream()
                     .anyMatch(result -> result.result() == Result.FAILED
                             && hunted().isEmpty()
@@ -174,6 +172,12 @@ public final class Merge {
         } catch (IOException e) {
             throw new RunException("the shards cannot be merged into " + path + ": " + IoReason.of(e), e);
         }
+    }
+
+    private CampaignReport campaignReport(CampaignDirectory directory) {
+        CampaignReport report = CampaignReport.of(plan(), directory.results(), directory.runs());
+        return report.withRemarks(
+                Stream.concat(report.remarks().stream(), untested().stream()).toList());
     }
 
     private String describe() {

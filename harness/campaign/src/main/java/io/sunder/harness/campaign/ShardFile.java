@@ -15,7 +15,7 @@ import java.util.OptionalInt;
  *
  * @param plan the plan of all shards together; it has no entries in a hunt
  * @param hunted the target, if the work is a hunt
- * @param untested the features, faults and evidence that no episode of a hunt has, as one remark for each reason
+ * @param untested remarks on what the runs assume or leave out, such as the faults that no episode of a hunt has
  * @param ended the number of lines in the journal of a hunt that has used up its budget. A hunt has no list of runs
  *     that would reveal an interruption, or an incomplete copy
  */

@@ -6,6 +6,7 @@ import io.sunder.harness.cli.option.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,29 @@ class MatrixCommandTest {
         sunder("run ~m.yaml --budget 0s --folder ~out").expect(ExitCode.UNKNOWN, "2 of 2 runs", "80    NOT RUN");
         sunder("merge ~out --folder ~all").expect(ExitCode.UNKNOWN, "80    NOT RUN");
         assertThat(directory.resolve("all/summary-table.csv")).content().contains("m_80,80,NOT RUN,,,,,,");
+    }
+
+    @Test
+    void aMergeSaysWhatItsShardsHaveLeftOut() throws IOException {
+        Path scenarios = Files.createDirectory(directory.resolve("scenarios"));
+        Files.move(directory.resolve("m.yaml"), scenarios.resolve("m.yaml"));
+        Files.writeString(scenarios.resolve("other.yaml.txt"), "name: other\n");
+
+        sunder("run ~scenarios --budget 0s --folder ~out").expect(ExitCode.UNKNOWN, "other.yaml.txt");
+        sunder("merge ~out --folder ~all").expect(ExitCode.UNKNOWN, "other.yaml.txt");
+    }
+
+    @Test
+    void aCheckOfSeveralRunsHasTheirValues() throws IOException {
+        sunder("run ~m.yaml --budget 0s --folder ~out");
+        for (String cell : List.of("m_50", "m_80")) {
+            Path run = Files.createDirectories(directory.resolve("out/runs/" + cell + "/1"));
+            Files.copy(Path.of("../../histories/examples/healed-partition.jsonl"), run.resolve("history.jsonl"));
+        }
+
+        Invocation check = sunder("check ~out/runs/m_50/1/history.jsonl ~out/runs/m_80/1/history.jsonl");
+
+        assertThat(check.output()).containsPattern("history +rate +result").containsPattern("m_80/1\\S* +80 +VALID");
     }
 
     @Test

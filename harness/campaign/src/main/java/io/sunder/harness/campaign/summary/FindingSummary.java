@@ -97,7 +97,7 @@ public record FindingSummary(List<FindingSection> sections) {
             RunSummary run = cause.example();
             return baseline
                     .resemblance(cause.signature().orElseThrow(), run.key().testedScenario(), run.provenance())
-                    .map(text -> cause.name() + " " + text)
+                    .map(text -> (text.contains(cause.name()) ? "a new finding" : cause.name()) + " " + text)
                     .stream();
         });
     }

@@ -71,19 +71,19 @@ public final class ResultRow {
         return new ResultRow(scenario.scenario(), cell, Decision.of(criteria), results, notRun, runs);
     }
 
-    /** Returns the row of a history. */
-    public static ResultRow of(String name, Verdict verdict) {
-        return single(name, Decision.of(verdict), Checked.of(verdict));
+    /** Returns the row of a history, with its value of each varied key. */
+    public static ResultRow of(String name, Map<String, String> values, Verdict verdict) {
+        return single(new Coordinates(name, values), Decision.of(verdict), Checked.of(verdict));
     }
 
     /** Returns the row of a history that could not be checked. */
     public static ResultRow ofError(String name) {
-        return single(name, Decision.of(List.of(new Criterion.HarnessError(name))), UNMEASURED);
+        return single(
+                new Coordinates(name, Map.of()), Decision.of(List.of(new Criterion.HarnessError(name))), UNMEASURED);
     }
 
-    private static ResultRow single(String name, Decision decision, Checked run) {
-        return new ResultRow(
-                name, new Coordinates(name, Map.of()), decision, List.of(decision.result()), 0, List.of(run));
+    private static ResultRow single(Coordinates cell, Decision decision, Checked run) {
+        return new ResultRow(cell.scenario(), cell, decision, List.of(decision.result()), 0, List.of(run));
     }
 
     String value(String key) {

@@ -1,5 +1,6 @@
 package io.sunder.harness.cli.history;
 
+import io.sunder.harness.campaign.SavedCells;
 import io.sunder.harness.campaign.summary.ResultRow;
 import io.sunder.harness.campaign.summary.ResultTable;
 import io.sunder.harness.cli.option.ExitCode;
@@ -34,6 +35,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -97,6 +99,7 @@ public final class CheckCommand implements Callable<Integer> {
     private VerbosityOptions verbosity = new VerbosityOptions();
 
     private final List<ResultRow> rows = new ArrayList<>();
+    private final SavedCells cells = new SavedCells();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -151,7 +154,9 @@ public final class CheckCommand implements Callable<Integer> {
             });
             StoredVerdict.difference(source, verdict).ifPresent(text -> System.err.println("sunder: note: " + text));
             print(verdict, clues, input.arguments());
-            rows.add(ResultRow.of(source.where(), verdict));
+            Map<String, String> varied =
+                    run.filter(_ -> !withTimeline && !json).map(cells::valuesOf).orElse(Map.of());
+            rows.add(ResultRow.of(source.where(), varied, verdict));
             return ExitCode.of(Decision.of(verdict));
         } catch (HistoryException e) {
             return failed(source, e.getMessage(), ExitCode.USAGE);
