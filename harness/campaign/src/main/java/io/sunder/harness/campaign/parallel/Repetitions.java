@@ -104,9 +104,9 @@ public final class Repetitions {
     /** A delay while the nodes start explains only that they did not. One during the check explains nothing. */
     private Interference interference(Stay stay, RunSummary result) {
         Optional<BasicFileAttributes> history = history(result);
-        Instant from = history.filter(_ -> !unknownKinds(result).contains(Kind.CLUSTER_NOT_READY))
-                .map(file -> file.creationTime().toInstant())
-                .orElse(stay.since());
+        Instant from = history.isEmpty() || unknownKinds(result).contains(Kind.CLUSTER_NOT_READY)
+                ? stay.since()
+                : history.get().creationTime().toInstant();
         Instant to = history.map(file -> file.lastModifiedTime().toInstant()).orElseGet(Instant::now);
         return starved.test(from, to) ? Interference.STARVED : stay.shared() ? Interference.SHARED : Interference.NONE;
     }

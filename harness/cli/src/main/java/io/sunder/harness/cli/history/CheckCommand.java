@@ -154,9 +154,7 @@ public final class CheckCommand implements Callable<Integer> {
             });
             StoredVerdict.difference(source, verdict).ifPresent(text -> System.err.println("sunder: note: " + text));
             print(verdict, clues, input.arguments());
-            Map<String, String> varied =
-                    run.filter(_ -> !withTimeline && !json).map(cells::valuesOf).orElse(Map.of());
-            rows.add(ResultRow.of(source.where(), varied, verdict));
+            rows.add(ResultRow.of(source.where(), run.map(cells::valuesOf).orElse(Map.of()), verdict));
             return ExitCode.of(Decision.of(verdict));
         } catch (HistoryException e) {
             return failed(source, e.getMessage(), ExitCode.USAGE);
