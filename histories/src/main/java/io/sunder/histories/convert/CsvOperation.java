@@ -1,5 +1,6 @@
 package io.sunder.histories.convert;
 
+import static io.sunder.histories.convert.merge.RowWriter.quote;
 import io.sunder.histories.convert.merge.RowWriter;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -64,7 +65,7 @@ record CsvOperation(
         if (!polled.isEmpty()) {
             element(json).append("[\"poll\",{");
             polled.forEach((name, records) ->
-                    string(element(json), name).append(':').append(records).append(']'));
+                    quote(element(json), name).append(':').append(records).append(']'));
             json.append("}]");
         }
         return json.append("]}").toString();
@@ -86,8 +87,8 @@ record CsvOperation(
     private StringBuilder start(long index, long nanos, String type) {
         StringBuilder json = new StringBuilder(128).append("{\"index\":").append(index);
         json.append(",\"time\":").append(nanos).append(",\"process\":").append(process);
-        string(json.append(",\"type\":"), type);
-        return string(json.append(",\"f\":"), f).append(",\"value\":[");
+        quote(json.append(",\"type\":"), type);
+        return quote(json.append(",\"f\":"), f).append(",\"value\":[");
     }
 
     /** Starts an element of an array or an object. */
@@ -97,7 +98,7 @@ record CsvOperation(
     }
 
     private static StringBuilder send(StringBuilder json, Line line) {
-        return string(element(json).append("[\"send\","), line.partition).append(',');
+        return quote(element(json).append("[\"send\","), line.partition).append(',');
     }
 
     private static StringBuilder record(StringBuilder json, Line line) {
@@ -110,19 +111,10 @@ record CsvOperation(
     }
 
     private static StringBuilder value(StringBuilder json, String value) {
-        int first = value.startsWith("-") ? 1 : 0;
-        int digits = value.length() - first;
-        boolean integer =
-                digits > 0 && digits <= MAX_INTEGER_DIGITS && (value.charAt(first) != '0' || value.equals("0"));
-        for (int i = first; integer && i < value.length(); i++) {
-            integer = value.charAt(i) >= '0' && value.charAt(i) <= '9';
-        }
-        return integer ? json.append(value) : string(json, value);
-    }
-
-    private static StringBuilder string(StringBuilder json, String text) {
-        return EventLines.isPrintableAscii(text) && text.indexOf('"') < 0 && text.indexOf('\\') < 0
-                ? json.append('"').append(text).append('"')
-                : json.append(RowWriter.json(StringNode.valueOf(text)));
+        String digits = value.startsWith("-") ? value.substring(1) : value;
+        boolean integer = digits.length() <= MAX_INTEGER_DIGITS
+                && LoggedTimes.isDigits(digits)
+                && (digits.charAt(0) != '0' || value.equals("0"));
+        return integer ? json.append(value) : quote(json, value);
     }
 }

@@ -37,9 +37,4 @@ public record ListFile(Kind kind, HistorySource source, Optional<FieldLayout> la
             return "--" + format;
         }
     }
-
-    /** Describes a plain list. */
-    public ListFile(Kind kind, HistorySource source) {
-        this(kind, source, Optional.empty());
-    }
 }

@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
  */
 final class OpenChaos extends ClientLog {
     private static final Pattern OPERATION = Pattern.compile("\\d+\t\\w+\t(REQUEST|RESPONSE)\t");
-    private static final Pattern MILLIS = Pattern.compile("\\d+");
     private static final int MILLIS_DIGITS = 13;
     private static final String NONE = "null";
 
@@ -72,8 +71,7 @@ final class OpenChaos extends ClientLog {
     /** Returns the index of the time column, the only 13-digit number. The columns after it differ between versions. */
     private static int time(String[] columns) {
         for (int i = 3; i < columns.length; i++) {
-            if (columns[i].length() == MILLIS_DIGITS
-                    && MILLIS.matcher(columns[i]).matches()) {
+            if (columns[i].length() == MILLIS_DIGITS && LoggedTimes.isDigits(columns[i])) {
                 return i;
             }
         }

@@ -17,13 +17,7 @@ public final class CleanupText {
     }
 
     private static String line(String topic, long count) {
-        return count == 0
-                ? "compaction or retention removed no record of " + topic
-                : String.format(
-                        Locale.ROOT,
-                        "compaction or retention removed %,d record%s of %s",
-                        count,
-                        count == 1 ? "" : "s",
-                        topic);
+        String records = count == 0 ? "no record" : Plurals.counted(count, "record");
+        return "compaction or retention removed " + records + " of " + topic;
     }
 }

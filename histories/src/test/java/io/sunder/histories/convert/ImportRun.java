@@ -53,17 +53,17 @@ public final class ImportRun {
     }
 
     ImportRun acknowledged(String... lines) throws IOException {
-        lists.add(new ListFile(Kind.ACKNOWLEDGED, source(String.join("\n", lines))));
+        lists.add(new ListFile(Kind.ACKNOWLEDGED, source(String.join("\n", lines)), Optional.empty()));
         return this;
     }
 
     ImportRun readBack(String... lines) throws IOException {
-        lists.add(new ListFile(Kind.READ_BACK, source(String.join("\n", lines))));
+        lists.add(new ListFile(Kind.READ_BACK, source(String.join("\n", lines)), Optional.empty()));
         return this;
     }
 
     ImportRun partialReadBack(String... lines) throws IOException {
-        lists.add(new ListFile(Kind.PARTIAL_READ_BACK, source(String.join("\n", lines))));
+        lists.add(new ListFile(Kind.PARTIAL_READ_BACK, source(String.join("\n", lines)), Optional.empty()));
         return this;
     }
 

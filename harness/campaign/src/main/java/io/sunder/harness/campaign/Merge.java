@@ -157,7 +157,10 @@ public final class Merge {
             previous.map(earlier -> earlier.trend().closed())
                     .orElse(CampaignTrend.EMPTY)
                     .write(path);
-            CampaignReport all = hunted().isPresent() ? hunts.report(this) : campaignReport(directory);
+            CampaignReport all = hunted().isPresent() ? hunts.report(this) : CampaignReport.of(plan(), directory.results(), directory.runs());
+            List<String> remarks = new ArrayList<>(List.of(describe()));
+            remarks.addAll(all.remarks());
+            remarks.addAll(hunted().isPresent() ? List.of() : untested()); // the report of a hunt has them
             boolean failedElsewhere = directory.results().latest().stream()
                     .anyMatch(result -> result.result() == Result.FAILED
                             && hunted().isEmpty()
@@ -165,19 +168,12 @@ public final class Merge {
             CampaignReport report = all.withBaseline(baseline)
                     .withShortfalls(
                             failedElsewhere ? List.of("a shard has a failed run that is not in the plan") : List.of())
-                    .withRemarks(Stream.concat(Stream.of(describe()), all.remarks().stream())
-                            .toList());
+                    .withRemarks(remarks);
             return directory.summarize(
                     previous.map(earlier -> earlier.compare(report)).orElse(report));
         } catch (IOException e) {
             throw new RunException("the shards cannot be merged into " + path + ": " + IoReason.of(e), e);
         }
-    }
-
-    private CampaignReport campaignReport(CampaignDirectory directory) {
-        CampaignReport report = CampaignReport.of(plan(), directory.results(), directory.runs());
-        return report.withRemarks(
-                Stream.concat(report.remarks().stream(), untested().stream()).toList());
     }
 
     private String describe() {

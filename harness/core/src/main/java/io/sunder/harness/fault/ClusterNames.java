@@ -215,7 +215,7 @@ public final class ClusterNames {
 
     /** Returns the names of the client groups among one or more values. */
     public List<String> clientGroups(YamlValue value) {
-        return NameSyntax.members(value).stream()
+        return value.oneOrList().stream()
                 .filter(NameSyntax::isClientGroup)
                 .map(group -> clientGroup(group.text(), group))
                 .distinct()
@@ -236,7 +236,7 @@ public final class ClusterNames {
     public Selector nodesOfSide(YamlValue value) {
         return clientGroups(value).isEmpty()
                 ? nodes(value)
-                : new Selector.All(NameSyntax.members(value).stream()
+                : new Selector.All(value.oneOrList().stream()
                         .filter(member -> !NameSyntax.isClientGroup(member))
                         .map(member -> node(member.text(), member))
                         .toList());

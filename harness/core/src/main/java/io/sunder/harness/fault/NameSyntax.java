@@ -62,7 +62,7 @@ public final class NameSyntax {
     public static final Syntax SOURCES = ChoiceSyntax.keywordOr(
             List.of(CLIENTS),
             new ChoiceSyntax(
-                    value -> members(value).stream().anyMatch(NameSyntax::isClientGroup),
+                    value -> value.oneOrList().stream().anyMatch(NameSyntax::isClientGroup),
                     ChoiceSyntax.oneOrList(ONE_CLIENT_GROUP),
                     NODES_OR_INSTANCES));
 
@@ -112,11 +112,6 @@ public final class NameSyntax {
 
     static boolean isClientGroup(YamlValue value) {
         return !value.isMap() && !value.isList() && value.text().trim().startsWith("client-group(");
-    }
-
-    /** Returns the items of a list, or else the value alone. */
-    static List<YamlValue> members(YamlValue value) {
-        return value.isList() ? value.list() : List.of(value);
     }
 
     /** A pattern applies only to strings, so the schema also accepts a plain id. */

@@ -50,7 +50,7 @@ public record Privilege(Kind kind, String origin, String detail) {
      * out.
      */
     public static Privilege ofSetting(String origin, String name, String value) {
-        String shown = SecretSettings.masked(Map.of(name, value)).get(name);
+        String shown = SecretSettings.maskedValue(name, value);
         return new Privilege(
                 Kind.SETTING,
                 origin,

@@ -18,16 +18,12 @@ public final class LinePattern {
     private final Pattern pattern;
     private final String[] keywords;
 
-    public LinePattern(Pattern pattern) {
-        this.pattern = pattern;
-        this.keywords = QUOTED.matcher(pattern.pattern())
+    public LinePattern(String regex) {
+        this.pattern = Pattern.compile(regex);
+        this.keywords = QUOTED.matcher(regex)
                 .results()
                 .map(quoted -> quoted.group(1))
                 .toArray(String[]::new);
-    }
-
-    public LinePattern(String regex) {
-        this(Pattern.compile(regex));
     }
 
     /** Returns the first match in a line. */

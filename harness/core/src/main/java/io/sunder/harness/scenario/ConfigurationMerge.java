@@ -303,7 +303,7 @@ final class ConfigurationMerge {
         if (own.at(path).isEmpty()) {
             merged = merged.with(path, value);
         } else if (value instanceof YamlValue yaml) {
-            compare(path, name, false, List.of(yaml.isScalar() ? yaml.text() : YamlLayout.inline(yaml)));
+            compare(path, name, false, List.of(YamlLayout.label(yaml)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.sunder.harness.scenario;
 
+import io.sunder.harness.io.yaml.YamlLayout;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.io.yaml.YamlValue;
@@ -142,7 +143,7 @@ public final class Matrix {
         Overrides varied = Overrides.NONE;
         Map<String, String> labels = new LinkedHashMap<>();
         for (Map.Entry<String, YamlValue> entry : values.entrySet()) {
-            labels.put(entry.getKey(), MatrixAxis.label(entry.getValue()));
+            labels.put(entry.getKey(), YamlLayout.label(entry.getValue()));
             varied = uses.containsKey(entry.getKey()) ? varied : vary(varied, entry.getKey(), entry.getValue());
         }
         ScenarioDocument edited = varied.applyTo(document, _ -> true);
@@ -186,7 +187,7 @@ public final class Matrix {
 
     /** Refuses a value that refers to the matrix, or that the files of a run would hide. */
     private void requirePlain(String key, YamlValue value, ScenarioDocument cell) {
-        String label = MatrixAxis.label(value);
+        String label = YamlLayout.label(value);
         if (REFERENCE.matcher(label).find()) {
             throw value.error("a varied value cannot contain matrix(NAME)");
         }

@@ -40,15 +40,10 @@ public record MatrixAxis(String key, List<YamlValue> values) {
         }
         Set<String> labels = new HashSet<>();
         for (YamlValue value : list.list()) {
-            if (!labels.add(label(value))) {
+            if (!labels.add(YamlLayout.label(value))) {
                 throw value.error("this value is in the list twice");
             }
         }
         return new MatrixAxis(key, list.list());
-    }
-
-    /** Returns a value as tables and messages show it. */
-    static String label(YamlValue value) {
-        return value.isScalar() ? value.text() : YamlLayout.inline(value);
     }
 }

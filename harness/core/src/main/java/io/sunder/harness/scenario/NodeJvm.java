@@ -48,10 +48,7 @@ public record NodeJvm(OptionalInt heapMb, List<String> options, List<Path> jars)
         Entries keys = SYNTAX.entries(value);
         return new NodeJvm(
                 keys.has("heap-mb") ? OptionalInt.of(keys.integer("heap-mb")) : OptionalInt.empty(),
-                keys.find("options").stream()
-                        .flatMap(list -> list.list().stream())
-                        .map(YamlValue::text)
-                        .toList(),
+                keys.texts("options"),
                 keys.find("jars").stream()
                         .flatMap(list -> list.list().stream())
                         .map(YamlValue::file)

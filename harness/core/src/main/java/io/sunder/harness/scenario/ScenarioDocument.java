@@ -284,8 +284,7 @@ public final class ScenarioDocument {
     Optional<String> maskedAt(String path) {
         Matcher setting = DOTTED_KEY.matcher(path);
         String name = setting.matches() ? ClusterSpec.name(setting.group(2)) : "";
-        return at(path).map(value ->
-                SecretSettings.maskedValue(name, value.isScalar() ? value.text() : YamlLayout.inline(value)));
+        return at(path).map(value -> SecretSettings.maskedValue(name, YamlLayout.label(value)));
     }
 
     private List<String> keys(String path) {

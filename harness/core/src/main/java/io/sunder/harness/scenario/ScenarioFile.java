@@ -297,10 +297,7 @@ public final class ScenarioFile {
                         ? file.integer("trace-limit-mb")
                         : Scenario.Limits.UNLIMITED_TRACE,
                 file.find("allow-missing-evidence").map(YamlValue::bool).orElse(false),
-                new UncheckedSettings(file.find(UncheckedSettings.KEY).stream()
-                        .flatMap(patterns -> patterns.list().stream())
-                        .map(YamlValue::text)
-                        .toList()));
+                new UncheckedSettings(file.texts(UncheckedSettings.KEY)));
     }
 
     private static Map<Percentile, Duration> latencies(YamlValue value) {

@@ -24,15 +24,7 @@ public record TakenFrom(List<String> files, List<String> notes, List<String> rep
 
     static TakenFrom parse(YamlValue value) {
         YamlValue.Entries keys = value.entries("files", "notes", "replaced", "untested");
-        return new TakenFrom(
-                texts(keys, "files"), texts(keys, "notes"), texts(keys, "replaced"), texts(keys, "untested"));
-    }
-
-    private static List<String> texts(YamlValue.Entries keys, String key) {
-        return keys.find(key).stream()
-                .flatMap(list -> list.list().stream())
-                .map(YamlValue::text)
-                .toList();
+        return new TakenFrom(keys.texts("files"), keys.texts("notes"), keys.texts("replaced"), keys.texts("untested"));
     }
 
     /** Returns the files and the notes, as lines such as {@code assumed: ...}. */

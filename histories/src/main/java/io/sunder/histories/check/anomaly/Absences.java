@@ -81,11 +81,10 @@ final class Absences {
                 .of(partition.number())
                 .forEach(read -> completeReads.put(read.requestEvent(), read));
         this.lastDeclaredEvent = completeReads.isEmpty() ? EventIndex.NONE : completeReads.lastKey();
-        partition.finalRead().ifPresent(read -> completeReads.put(read.requestEvent(), read));
-        partition
-                .finalRead()
-                .ifPresent(read -> CoveringGaps.forEachRow(
-                        index, gap -> read.includes(gaps, gap), (covering, row) -> skippedByFinalRead.set(row)));
+        partition.finalRead().ifPresent(read -> {
+            completeReads.put(read.requestEvent(), read);
+            CoveringGaps.forEachRow(index, gap -> read.includes(gaps, gap), (_, row) -> skippedByFinalRead.set(row));
+        });
         CoveringGaps.forEachRow(index, gap -> gaps.kind(gap) != Gaps.Kind.BETWEEN_POLLS_OF_GROUP, (covering, row) -> {
             if (expected.test(row)) {
                 examine(row, covering);
@@ -159,11 +158,9 @@ final class Absences {
 
     /** Returns the evidence that a record is absent. Of several kinds, the most direct one is returned. */
     Optional<Disappearance> of(int row) {
-        Optional<Disappearance> skip = Optional.ofNullable(skips.get(row));
         return withTopic(row)
                 .or(() -> replaced(row))
-                .or(() -> skip.filter(gap -> gap.ruling().isForbidden() && !records.wasRead(row)))
-                .or(() -> skip)
+                .or(() -> Optional.ofNullable(skips.get(row)))
                 .or(() -> passed(row))
                 .or(() -> finalReadAfter(row).flatMap(read -> notInFinalRead(row, read)))
                 .or(() -> Optional.ofNullable(singleSkips.get(row)));

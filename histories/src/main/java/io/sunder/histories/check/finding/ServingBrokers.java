@@ -70,12 +70,9 @@ public final class ServingBrokers {
         Client client = new Client(
                 ClientNames.ofClientId(message.clientId()), part.partition(), part instanceof ProduceApi.Result);
         if (part instanceof FetchApi.Result result && !result.batches().isEmpty()) {
-            long last = result.batches().get(result.batches().size() - 1).lastOffset();
-            add(
-                    all.computeIfAbsent(client, _ -> new ArrayList<>()),
-                    message,
-                    result.batches().get(0).baseOffset(),
-                    last);
+            long first = result.batches().getFirst().baseOffset();
+            long last = result.batches().getLast().lastOffset();
+            add(all.computeIfAbsent(client, _ -> new ArrayList<>()), message, first, last);
         } else if (part instanceof ProduceApi.Result result && result.baseOffset() >= 0) {
             add(all.computeIfAbsent(client, _ -> new ArrayList<>()), message, result.baseOffset(), result.baseOffset());
         }

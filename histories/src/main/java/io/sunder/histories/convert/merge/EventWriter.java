@@ -177,7 +177,7 @@ public final class EventWriter implements ImportListener {
 
     @Override
     public void gap() {
-        readers.values().forEach(ConsumerEvents::end);
+        endPolls();
         out.gap();
     }
 

@@ -366,9 +366,7 @@ public final class ImportIndex implements ImportListener {
 
     /** Returns whether any file has a send of a value. */
     boolean hasSend(String value) {
-        return sends.timesListed(value) > 0
-                || sends.unacknowledged().contains(value)
-                || !partitionsOfSends(value).isEmpty();
+        return sends.unacknowledged().contains(value) || isAcknowledged("", value);
     }
 
     /** Returns whether any log other than a dump has a record. */

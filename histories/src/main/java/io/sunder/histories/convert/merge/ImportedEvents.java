@@ -1,5 +1,6 @@
 package io.sunder.histories.convert.merge;
 
+import static io.sunder.histories.convert.merge.RowWriter.quote;
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.EventType;
@@ -51,10 +52,6 @@ public final class ImportedEvents {
 
     public long count() {
         return index;
-    }
-
-    long newProcess() {
-        return processes++;
     }
 
     /** Returns a new process of a client. Its first invocation has the name as its {@code client-id}. */
@@ -194,15 +191,5 @@ public final class ImportedEvents {
 
     private static StringBuilder value(StringBuilder json, String value) {
         return ValueSets.number(value) == ValueSets.NOT_A_NUMBER ? quote(json, value) : json.append(value);
-    }
-
-    private static StringBuilder quote(StringBuilder json, String text) {
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c < ' ' || c > '~' || c == '"' || c == '\\') {
-                return json.append(RowWriter.json(NODES.stringNode(text)));
-            }
-        }
-        return json.append('"').append(text).append('"');
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.histories.convert.merge;
 
+import tools.jackson.databind.node.StringNode;
 import java.io.FilterWriter;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -31,6 +32,17 @@ public final class RowWriter extends FilterWriter {
     /** Returns a tree as ASCII-only JSON. */
     public static String json(JsonNode tree) {
         return JSON.writeValueAsString(tree);
+    }
+
+    /** Appends a text as an ASCII-only JSON string. */
+    public static StringBuilder quote(StringBuilder json, String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c < ' ' || c > '~' || c == '"' || c == '\\') {
+                return json.append(json(StringNode.valueOf(text)));
+            }
+        }
+        return json.append('"').append(text).append('"');
     }
 
     /** Writes the row at whose START_OBJECT the parser is positioned, or nothing if that row is cut. */

@@ -118,7 +118,7 @@ final class LinkInjection implements Injection {
             BrokerCluster cluster, LinkMesh mesh, Predicate<LinkId> chosen, LinkFault fault) {
         Map<LinkId, Direction> links = new TreeMap<>();
         mesh.links().stream().filter(chosen).forEach(link -> links.put(link, fault.direction()));
-        return of(cluster, mesh, links, fault.effect());
+        return links.isEmpty() ? Optional.empty() : Optional.of(new LinkInjection(cluster, mesh, links, fault.effect()));
     }
 
     /**
@@ -140,11 +140,6 @@ final class LinkInjection implements Injection {
         LinkInjection partition = new LinkInjection(context.cluster(), context.mesh(), links, effect);
         partition.losesPackets = true;
         return links.isEmpty() ? Optional.empty() : Optional.of(partition);
-    }
-
-    private static Optional<Injection> of(
-            BrokerCluster cluster, LinkMesh mesh, Map<LinkId, Direction> links, LinkEffect effect) {
-        return links.isEmpty() ? Optional.empty() : Optional.of(new LinkInjection(cluster, mesh, links, effect));
     }
 
     @Override

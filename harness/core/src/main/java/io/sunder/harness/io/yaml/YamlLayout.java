@@ -53,6 +53,11 @@ public final class YamlLayout {
                         .collect(Collectors.joining());
     }
 
+    /** Returns a value as tables and messages show it. */
+    public static String label(YamlValue value) {
+        return value.isScalar() ? value.text() : inline(value);
+    }
+
     /** Returns a value as YAML on one line. */
     public static String inline(YamlValue value) {
         if (value.isMap()) {

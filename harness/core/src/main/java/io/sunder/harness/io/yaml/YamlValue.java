@@ -434,6 +434,13 @@ public final class YamlValue {
             return find(key).map(YamlValue::text).orElse(ifAbsent);
         }
 
+        /** Returns the texts in the list of an optional key; none if it is absent. */
+        public List<String> texts(String key) {
+            return find(key).map(YamlValue::list).orElse(List.of()).stream()
+                    .map(YamlValue::text)
+                    .toList();
+        }
+
         /** Returns the boolean value of an optional key, which defaults to false. */
         public boolean flag(String key) {
             return has(key) && required(key).bool();

@@ -183,8 +183,7 @@ public final class RequestComparison {
 
     /** Compares only numbers and switches, because Sunder adapts paths and addresses to each node. */
     private void compareReported(String name, String value, List<Node> nodes) {
-        String reported = SecretSettings.masked(Map.of(name, values.getOrDefault(name, value)))
-                .getOrDefault(name, "");
+        String reported = SecretSettings.maskedValue(name, values.getOrDefault(name, value));
         if (nodes.stream().anyMatch(node -> node.id() == 1)
                 && reported.matches("-?[\\d.]+|true|false")
                 && !same(value, reported)) {
@@ -286,8 +285,7 @@ public final class RequestComparison {
 
     private void notInEffect(String name, String value, String reason) {
         if (!scenario.limits().unchecked().covers(name)) {
-            ignored.add(
-                    name + "=" + SecretSettings.masked(Map.of(name, value)).get(name) + " is not in effect: " + reason);
+            ignored.add(name + "=" + SecretSettings.maskedValue(name, value) + " is not in effect: " + reason);
         }
     }
 

@@ -90,10 +90,7 @@ final class HuntReport {
      * @param which follows the word "episodes" in the shortfall
      */
     static List<String> tooFew(List<RunSummary> episodes, String which) {
-        long judged = episodes.stream()
-                .map(RunSummary::criterion)
-                .filter(Criterion.Sample::isJudged)
-                .count();
+        long judged = new Criterion.Sample(episodes.stream().map(RunSummary::criterion).toList()).judged();
         return judged >= MIN_EPISODES || episodes.stream().anyMatch(RunSummary::hasCertainlyFailed)
                 ? List.of()
                 : List.of("only " + counted(judged, "episode") + which + " reached a verdict, but a hunt needs "

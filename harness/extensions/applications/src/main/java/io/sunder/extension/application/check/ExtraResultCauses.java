@@ -68,7 +68,7 @@ final class ExtraResultCauses {
             return Optional.of(reprocessed(input, processed.get(0), processed.get(1), writes));
         }
         Optional<Cause> retry = processed.stream()
-                .flatMap(fetch -> writes.stream().flatMap(write -> retried(input, fetch, write, copies).stream()))
+                .flatMap(fetch -> writes.stream().flatMap(write -> retried(input, fetch, write, writes, copies.size()).stream()))
                 .findFirst();
         if (retry.isPresent() || fetches.size() < 2 || writes.size() > 1) {
             return retry;
@@ -87,17 +87,15 @@ final class ExtraResultCauses {
     }
 
     /** Some clients build new batches for a retry, so the attempts need not have the same checksum. */
-    private Optional<Cause> retried(Input input, Fetch fetch, Write retry, List<Position> copies) {
+    private Optional<Cause> retried(Input input, Fetch fetch, Write retry, List<Write> known, int copies) {
         Incarnation instance = retry.exchange().sender();
-        List<Write> known =
-                copies.stream().flatMap(copy -> trace.writerOf(copy).stream()).toList();
         return unacknowledged.stream()
                 .filter(attempt -> attempt.exchange().sender().equals(instance)
                         && attempt.partition().equals(retry.partition()))
                 .filter(attempt -> attempt.exchange().sequence()
                                 > fetch.response().sequence()
                         && attempt.exchange().sequence() < retry.exchange().sequence())
-                .filter(attempt -> known.size() < copies.size() || known.contains(attempt))
+                .filter(attempt -> known.size() < copies || known.contains(attempt))
                 .findFirst()
                 .map(attempt -> new Cause(
                         Mechanism.RETRY_WITHOUT_IDEMPOTENCE,
