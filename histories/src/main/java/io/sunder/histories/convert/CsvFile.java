@@ -204,6 +204,12 @@ final class CsvFile {
             if (completeIndex != NONE) {
                 unused(completeIndex).operations[slot(completeIndex)] = operation;
             }
+        } else if (operation.completeIndex() != completeIndex
+                || operation.process() != number("process")
+                || !operation.f().equals(cell("f"))
+                || !operation.outcome().equals(cell("outcome"))) {
+            throw new MalformedEventException("an earlier line with the invoke-index " + invokeIndex
+                    + " has another process, f, outcome or complete-index; the lines of one operation must agree");
         }
         sorted |= completeIndex != NONE && completeIndex < lastCompletion;
         lastCompletion = completeIndex;

@@ -1,12 +1,11 @@
 package io.sunder.histories.convert;
 
 import static io.sunder.histories.convert.merge.RowWriter.quote;
-import io.sunder.histories.convert.merge.RowWriter;
+
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.node.StringNode;
 
 /**
  * An operation with records, as the columns of a history in CSV have it. The column {@code details} has the fields in

@@ -246,7 +246,7 @@ final class DumpedSegment {
     }
 
     private static boolean isUndecodable(String printed) {
-        return (printed.indexOf('\0') >= 0 || printed.indexOf('\uFFFD') >= 0)
+        return printed.chars().anyMatch(c -> c == 0 || c >= Character.MIN_SURROGATE)
                 && UNDECODABLE.matcher(printed).find();
     }
 

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -128,7 +129,8 @@ final class MergedLogs {
             logs.forEach(this::requireReasonForRewind);
         }
         writer.row(header(contractOverrides));
-        List<Long> firstSends = invokeUnloggedSends();
+        boolean forbidsDuplicates = contractOverrides.findValues("idempotence").contains(BooleanNode.TRUE);
+        List<Long> firstSends = invokeUnloggedSends(value -> !forbidsDuplicates && index.hasSeveralAttempts(value));
         merge(firstSends, contractOverrides);
         endOffsets();
         index.dumps().forEach(dumps -> DumpEvents.write(dumps, index, out));
@@ -233,8 +235,8 @@ final class MergedLogs {
     }
 
     /** Writes the invocations that the logs lack. Returns the process of each log's first such send. */
-    private List<Long> invokeUnloggedSends() {
-        UnloggedSends unlogged = new UnloggedSends(index, out);
+    private List<Long> invokeUnloggedSends(Predicate<String> mayBeDuplicated) {
+        UnloggedSends unlogged = new UnloggedSends(index, out, mayBeDuplicated);
         List<Long> firstSends = new ArrayList<>();
         for (ParsedLog log : logs) {
             firstSends.add(out.count()); // so far, every event has its own process

@@ -1,7 +1,6 @@
 package io.sunder.histories.verdict;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Describes {@link Verdict#cleanedRecords()}, which shows whether a run tested compaction or retention. */

@@ -95,6 +95,20 @@ class FieldLogTest {
                 sent(SENT).readBack("a", "b", "b", "c", "d").result());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"b,ok,0,1\n", "b,timeout,,\n"})
+    void severalAttemptsExcuseOnlyTheDuplicatesOfTheirValue(String retry) throws IOException {
+        assertEquals(
+                "valid",
+                sent(SENT + retry).readBack("a", "b", "b", "c", "d").result().split(",", -1)[0]);
+        assertTrue(sent(SENT + retry).readBack("a", "b", "c", "c", "d").result().startsWith("invalid, 1 duplicate"));
+        assertTrue(sent(SENT + retry)
+                .idempotent()
+                .readBack("a", "b", "b", "c", "d")
+                .result()
+                .startsWith("invalid, 1 duplicate"));
+    }
+
     @Test
     void aReadBackIsCompleteAndAPartialOneIsNot() throws IOException {
         assertEquals("valid", withReads(READ_BACK, "a@0:0", "b@0:1", "d@1:0", "c@0:2"));

@@ -87,6 +87,11 @@ public final class ImportRun {
         return this;
     }
 
+    public ImportRun idempotent() {
+        contract.put("idempotence", true);
+        return this;
+    }
+
     /** Waives missing evidence. */
     public ImportRun waived() {
         waived = true;

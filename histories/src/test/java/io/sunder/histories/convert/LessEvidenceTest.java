@@ -181,8 +181,12 @@ class LessEvidenceTest {
                     () -> imported(new HistoryImport.Sources(
                             List.of(),
                             List.of(
-                                    new ListFile(ListFile.Kind.ACKNOWLEDGED, HistorySource.of(acknowledged), Optional.empty()),
-                                    new ListFile(ListFile.Kind.READ_BACK, HistorySource.of(readBack), Optional.empty())))));
+                                    new ListFile(
+                                            ListFile.Kind.ACKNOWLEDGED,
+                                            HistorySource.of(acknowledged),
+                                            Optional.empty()),
+                                    new ListFile(
+                                            ListFile.Kind.READ_BACK, HistorySource.of(readBack), Optional.empty())))));
         }
         tally.requireNoPass(ROUNDS_OF_LOGS);
     }

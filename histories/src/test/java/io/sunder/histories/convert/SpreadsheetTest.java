@@ -123,6 +123,13 @@ class SpreadsheetTest {
         assertThat(imported(csv)).contains("\"client-id\":\"c\"", "{\"a\":[[0,\"=1+1\"],[1,\"'=1+1\"]]}");
     }
 
+    @Test
+    void theLinesOfOneOperationMustAgree() throws IOException {
+        String csv = export(HISTORY).replace("a,1,11,ok", "a,1,11,info");
+
+        assertThatThrownBy(() -> imported(csv)).hasMessageContaining("5: an earlier line with the invoke-index 2");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

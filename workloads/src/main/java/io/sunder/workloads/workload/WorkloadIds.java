@@ -72,6 +72,6 @@ public record WorkloadIds(WorkloadSettings settings, String topic) {
     /** Returns whether an id is among those that {@link #transactionalIds} or {@link #clientIds} has returned. */
     public static boolean includes(List<String> planned, String id) {
         String numbered = id.replaceFirst("-[1-9]\\d*(?=@|$)", "-" + NUMBER);
-        return !id.endsWith("-" + NUMBER) && (planned.contains(id) || planned.contains(numbered));
+        return !id.matches(".*-" + NUMBER + "(@.*)?") && (planned.contains(id) || planned.contains(numbered));
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.finding;
 
+import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MessageBody;
@@ -46,7 +47,11 @@ public final class ServingBrokers {
 
     private synchronized Optional<Integer> last(Client client, Predicate<Span> fits) {
         if (spans == null) {
-            spans = read();
+            try {
+                spans = read();
+            } catch (HistoryException damaged) {
+                spans = Map.of(); // the checks of the trace report that
+            }
         }
         return spans.getOrDefault(client, List.of()).stream()
                 .filter(fits)

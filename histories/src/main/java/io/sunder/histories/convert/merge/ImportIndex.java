@@ -65,7 +65,7 @@ public final class ImportIndex implements ImportListener {
 
     private boolean omitsTopic;
     private boolean omitsValues;
-    private boolean repeatsAttempts;
+    private final Set<String> failedRepeatedly = new HashSet<>();
     private boolean hasClientRecords;
     /** Whether all logs identify records by their payloads, as dumps do. */
     private boolean logsPayloads = true;
@@ -112,9 +112,8 @@ public final class ImportIndex implements ImportListener {
             throw new MalformedEventException("value " + listedTwice.get() + " is listed as acknowledged twice; values"
                     + " must be unique to be matched with records that have offsets");
         }
-        if (repeatsAttempts || sends.unacknowledged().stream().anyMatch(value -> isAcknowledged("", value))) {
-            contractField("idempotence", "false");
-            note("a value has several attempts, so duplicates are allowed; --contract idempotence=true forbids them");
+        if (sends.unacknowledged().stream().anyMatch(this::hasSeveralAttempts)) {
+            note("a value with several attempts may have duplicates; --contract idempotence=true forbids them");
         }
         boolean otherName = omitsTopic && !topics.isEmpty() && !topics.contains(topic);
         return otherName || (omitsValues && !keepsOffsets)
@@ -310,6 +309,11 @@ public final class ImportIndex implements ImportListener {
                         : hasLoggedSend(resolveTopic(partition), value));
     }
 
+    public boolean hasSeveralAttempts(String value) {
+        return sends.unacknowledged().contains(value)
+                && (failedRepeatedly.contains(value) || isAcknowledged("", value));
+    }
+
     Map<ListedReads.Match, Long> openAttempts() {
         return openAttempts;
     }
@@ -433,7 +437,9 @@ public final class ImportIndex implements ImportListener {
         if (!partition.isEmpty()) {
             clientPartition(partition);
         }
-        repeatsAttempts |= !sends.unacknowledged(value);
+        if (!sends.unacknowledged(value)) {
+            failedRepeatedly.add(value);
+        }
     }
 
     @Override

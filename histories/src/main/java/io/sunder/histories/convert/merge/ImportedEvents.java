@@ -1,6 +1,7 @@
 package io.sunder.histories.convert.merge;
 
 import static io.sunder.histories.convert.merge.RowWriter.quote;
+
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.EventType;

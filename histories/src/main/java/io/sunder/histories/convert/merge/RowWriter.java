@@ -1,6 +1,5 @@
 package io.sunder.histories.convert.merge;
 
-import tools.jackson.databind.node.StringNode;
 import java.io.FilterWriter;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -13,6 +12,7 @@ import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Writes rows as lines of ASCII-only JSON, and other text unchanged. Write failures are thrown as

@@ -8,6 +8,7 @@ import io.sunder.histories.history.EventType;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -20,6 +21,7 @@ public final class UnloggedSends implements ImportListener {
 
     private final ImportIndex index;
     private final ImportedEvents out;
+    private final Predicate<String> mayBeDuplicated;
     private final ValueCounts listed = new ValueCounts();
     private final ValueSets invoked = new ValueSets();
     private final ValueSets unmentioned = new ValueSets();
@@ -33,7 +35,9 @@ public final class UnloggedSends implements ImportListener {
     /** Whether any value that was read has a send. If none has, assumed sends would hide that nothing matches. */
     private boolean sharesValue;
 
-    public UnloggedSends(ImportIndex index, ImportedEvents out) {
+    /** The sends of the values that {@code mayBeDuplicated} accepts are written as not idempotent. */
+    public UnloggedSends(ImportIndex index, ImportedEvents out, Predicate<String> mayBeDuplicated) {
+        this.mayBeDuplicated = mayBeDuplicated;
         this.index = index;
         this.out = out;
         this.readBack = new ListedReads(index);
@@ -200,7 +204,12 @@ public final class UnloggedSends implements ImportListener {
 
     private long invoke(String partition, String value, String recordKey) {
         long process = out.newProcess(producer);
-        out.event(process, EventType.INVOKE, "send", ImportedEvents.send(partition, value), keyField(recordKey));
+        Map<String, JsonNode> fields = keyField(recordKey);
+        if (mayBeDuplicated.test(value)) {
+            fields = new LinkedHashMap<>(fields);
+            fields.put("idempotence", NODES.booleanNode(false));
+        }
+        out.event(process, EventType.INVOKE, "send", ImportedEvents.send(partition, value), fields);
         return process;
     }
 
