@@ -284,8 +284,8 @@ public final class Campaign {
                 ? scenarios.names().stream().collect(Collectors.toMap(name -> name, _ -> 1.0 / jobs.orElse(1)))
                 : scenarios.shares();
         SharedMachine machine = new SharedMachine(shares, jobs.isEmpty(), runner);
-        Repetitions repetitions =
-                new Repetitions(machine, runner, starved, new KeepPolicy(keepAll, runsWithNodes, List.of()), listener);
+        Repetitions repetitions = new Repetitions(
+                machine, runner, starved, baseline, new KeepPolicy(keepAll, runsWithNodes, List.of()), listener);
         if (entries.size() <= FEW_RUNS_PER_JOB * machine.jobs()) {
             scenarios.runtimes().forEach(ClusterRuntime::expectFewRuns);
         }

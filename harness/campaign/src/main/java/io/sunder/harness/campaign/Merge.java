@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Joins the directories of the shards of one campaign or hunt into a new directory, without changing them. The runs of
@@ -157,7 +156,9 @@ public final class Merge {
             previous.map(earlier -> earlier.trend().closed())
                     .orElse(CampaignTrend.EMPTY)
                     .write(path);
-            CampaignReport all = hunted().isPresent() ? hunts.report(this) : CampaignReport.of(plan(), directory.results(), directory.runs());
+            CampaignReport all = hunted().isPresent()
+                    ? hunts.report(this)
+                    : CampaignReport.of(plan(), directory.results(), directory.runs());
             List<String> remarks = new ArrayList<>(List.of(describe()));
             remarks.addAll(all.remarks());
             remarks.addAll(hunted().isPresent() ? List.of() : untested()); // the report of a hunt has them

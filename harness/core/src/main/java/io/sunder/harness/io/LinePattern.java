@@ -20,10 +20,8 @@ public final class LinePattern {
 
     public LinePattern(String regex) {
         this.pattern = Pattern.compile(regex);
-        this.keywords = QUOTED.matcher(regex)
-                .results()
-                .map(quoted -> quoted.group(1))
-                .toArray(String[]::new);
+        this.keywords =
+                QUOTED.matcher(regex).results().map(quoted -> quoted.group(1)).toArray(String[]::new);
     }
 
     /** Returns the first match in a line. */

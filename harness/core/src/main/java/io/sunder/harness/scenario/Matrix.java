@@ -1,8 +1,8 @@
 package io.sunder.harness.scenario;
 
-import io.sunder.harness.io.yaml.YamlLayout;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
+import io.sunder.harness.io.yaml.YamlLayout;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.scenario.MatrixCell.Coordinates;
 import io.sunder.histories.history.Suggestion;

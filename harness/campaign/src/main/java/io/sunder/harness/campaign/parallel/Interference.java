@@ -53,8 +53,8 @@ enum Interference {
             Kind.FAULT_NOT_HEALED);
 
     /**
-     * Returns whether this explains all that keeps a run from passing, or all with which it has met its scenario's
-     * expectation. So a run with a safety violation is never void, unless its scenario asks for that violation.
+     * Returns whether this explains all that keeps a run from passing, or all with which it has met its
+     * scenario's expectation. So a run with a safety violation is never void, unless that is expected or known.
      *
      * @param unknown the reasons that its verdict lists
      */
@@ -74,7 +74,7 @@ enum Interference {
             return false;
         }
         if (result.result() == Result.PASSED) {
-            return !result.hasVerdict(Outcome.VALID) && groups.stream().allMatch(this::explains);
+            return result.hasVerdict(Outcome.UNKNOWN) || meetsExpectation(result);
         }
         List<ViolationGroup> others =
                 groups.stream().filter(group -> !explains(group)).toList();
@@ -87,6 +87,14 @@ enum Interference {
         return others.isEmpty()
                 ? !hasUnlisted
                 : others.stream().allMatch(group -> result.statusOf(group) == FindingStatus.EXPECTED);
+    }
+
+    /** Returns whether a run has violations that its scenario expects, and this explains all of them. */
+    boolean meetsExpectation(RunSummary result) {
+        List<ViolationGroup> expected = result.findings().groups().stream()
+                .filter(group -> result.statusOf(group) == FindingStatus.EXPECTED)
+                .toList();
+        return !expected.isEmpty() && expected.stream().allMatch(this::explains);
     }
 
     boolean explains(ViolationGroup group) {

@@ -1,5 +1,6 @@
 package io.sunder.harness.campaign.parallel;
 
+import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.parallel.SharedMachine.Stay;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
@@ -26,6 +27,7 @@ public final class Repetitions {
     private final SharedMachine machine;
     private final ParallelRunner runner;
     private final BiPredicate<Instant, Instant> starved;
+    private final Baseline baseline;
     private final UnaryOperator<RunSummary> keep;
     private final ResultListener listener;
     private final List<String> remarks = new CopyOnWriteArrayList<>();
@@ -40,11 +42,13 @@ public final class Repetitions {
             SharedMachine machine,
             ParallelRunner runner,
             BiPredicate<Instant, Instant> starved,
+            Baseline baseline,
             UnaryOperator<RunSummary> keep,
             ResultListener listener) {
         this.machine = machine;
         this.runner = runner;
         this.starved = starved;
+        this.baseline = baseline;
         this.keep = keep;
         this.listener = listener;
     }
@@ -53,28 +57,29 @@ public final class Repetitions {
      * Frees the room of a run, and returns the result that counts. A repetition does not depend on the budget. If it
      * is stopped, the first result stands, and so does a failure that it neither confirms nor refutes.
      */
-    public RunSummary settle(PlannedRun planned, RunSummary first) throws InterruptedException {
+    public RunSummary settle(PlannedRun planned, RunSummary result) throws InterruptedException {
         Stay stay = machine.release(planned.key());
-        if (!mayRepeat(planned) || runner.isStopped()) {
-            return first;
+        if (!mayRepeat(planned)) {
+            return result;
         }
+        RunSummary first = result.against(baseline);
         Interference interference = interference(stay, first);
-        if (!interference.voids(first, unknownKinds(first))) {
-            return withCaveat(first, interference);
+        if (runner.isStopped() || !interference.voids(first, unknownKinds(first))) {
+            return asFinal(first, interference);
         }
         String remark = "repeated alone, because "
                 + (interference == Interference.STARVED ? "the machine starved it" : "other runs ran beside it")
                 + "; at first " + describe(first);
         listener.repeating(first, remark);
         if (!machine.admitAlone(planned)) {
-            return first;
+            return asFinal(first, interference);
         }
-        Optional<RunSummary> repeated = runner.test(planned);
+        Optional<RunSummary> repeated = runner.test(planned).map(run -> run.against(baseline));
         Stay alone = machine.release(planned.key());
         if (repeated.isEmpty()) {
-            return first;
+            return asFinal(first, interference);
         }
-        RunSummary second = unlessPassedByStarvation(repeated.get(), interference(alone, repeated.get()));
+        RunSummary second = asFinal(repeated.get(), interference(alone, repeated.get()));
         boolean decided = second.result() == Result.PASSED || second.result() == Result.FAILED;
         boolean stands = first.result() == Result.FAILED && !decided;
         // Starvation may have been a coincidence. Without it, a run that has found nothing has only tested too little.
@@ -125,18 +130,12 @@ public final class Repetitions {
         return result.directory().map(StoredVerdict::unknownKinds).orElse(List.of());
     }
 
-    /** An outage that a scenario expects is not shown by a machine that causes outages. */
-    private static RunSummary unlessPassedByStarvation(RunSummary run, Interference interference) {
-        if (run.result() != Result.PASSED
-                || run.violations().isEmpty()
-                || !interference.voids(run, unknownKinds(run))) {
-            return withCaveat(run, interference);
+    /** Returns a result that is not repeated. A machine that causes outages cannot show an expected one. */
+    private static RunSummary asFinal(RunSummary run, Interference interference) {
+        if (run.result() == Result.PASSED && interference.meetsExpectation(run)) {
+            Checked unknown = Checked.unknown("the machine starved this run, which may explain its " + run.anomalies());
+            return new RunSummary(run.key(), run.expected(), unknown, run.seconds(), run.runPath(), List.of());
         }
-        Checked unknown = Checked.unknown("the machine starved this run, which may explain its " + run.anomalies());
-        return new RunSummary(run.key(), run.expected(), unknown, run.seconds(), run.runPath(), List.of());
-    }
-
-    private static RunSummary withCaveat(RunSummary run, Interference interference) {
         return run.findings().groups().stream().anyMatch(interference::explains)
                 ? run.with(new Remark("the machine starved this run, which may explain its findings about time"))
                 : run;

@@ -4,8 +4,8 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.NavigableSet;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Detects that the machine starves its threads. A thread alternately sleeps and computes, and measures how much longer
@@ -20,8 +20,8 @@ public final class StarvationProbe implements AutoCloseable {
     /** A quarter of Sunder's {@code replica.lag.time.max.ms}, and above the delays of one light run on each core. */
     private static final Duration MAX_DELAY = Duration.ofMillis(250);
 
-    /** The beginning of each round that took too long. */
-    private final NavigableSet<Instant> delays = new ConcurrentSkipListSet<>();
+    /** The beginning of each round that took too long, by its end. */
+    private final NavigableMap<Instant, Instant> delays = new ConcurrentSkipListMap<>();
 
     private final Thread thread =
             Thread.ofPlatform().daemon().name("starvation-probe").unstarted(this::watch);
@@ -35,8 +35,8 @@ public final class StarvationProbe implements AutoCloseable {
 
     /** Returns whether the thread was delayed too long at some time in a period. */
     public boolean starvedBetween(Instant from, Instant to) {
-        Instant next = delays.ceiling(from);
-        return next != null && !next.isAfter(to);
+        var next = delays.ceilingEntry(from);
+        return next != null && !next.getValue().isAfter(to);
     }
 
     private void watch() {
@@ -52,7 +52,7 @@ public final class StarvationProbe implements AutoCloseable {
                 }
                 long delay = System.nanoTime() - start - SLEEP.plus(WORK).toNanos();
                 if (delay > MAX_DELAY.toNanos()) {
-                    delays.add(round);
+                    delays.put(Instant.now(), round);
                 }
             }
         } catch (InterruptedException closed) {

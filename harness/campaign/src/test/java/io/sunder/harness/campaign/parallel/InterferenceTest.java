@@ -10,6 +10,7 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.DurabilitySettings;
@@ -103,6 +104,20 @@ class InterferenceTest {
 
         assertThat(voiding(expecting.apply(found(AnomalyKind.UNAVAILABLE)))).containsExactly(Interference.STARVED);
         assertThat(voiding(expecting.apply(found(AnomalyKind.LOST_WRITE)))).isEmpty();
+        assertThat(voiding(expecting.apply(found(AnomalyKind.LOST_WRITE, AnomalyKind.UNAVAILABLE))))
+                .isEmpty();
+    }
+
+    @Test
+    void aKnownBugBesideAnExpectedOutageDoesNotMeetTheExpectation() {
+        ViolationGroup known = Results.violation(AnomalyKind.DUPLICATE, "a-0").withTicket(Optional.of("OURS-1"));
+        RunSummary run = Results.found("a", 1, Results.violation(AnomalyKind.UNAVAILABLE, "a-0"), known);
+        ExpectedVerdict outage = ScenarioFile.parse(
+                        "a", "name: a\nmax-unavailable: 1s\nexpect: {invalid: [unavailable]}")
+                .expected();
+
+        assertThat(voiding(new RunSummary(run.key(), outage, run.outcome(), 0, "", List.of())))
+                .containsExactly(Interference.STARVED);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.sunder.harness.campaign.parallel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.Results;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class SharedMachineTest {
@@ -59,6 +61,7 @@ class SharedMachineTest {
             machine,
             runner,
             (from, _) -> delays.stream().anyMatch(time -> !time.isBefore(from)),
+            Baseline.NONE,
             run -> {
                 kept.add(run);
                 return run;
@@ -238,12 +241,16 @@ class SharedMachineTest {
         assertThat(result.details()).singleElement().asString().contains("that stands", "no port free");
     }
 
-    @Test
-    void anExpectedOutageIsNotShownByTwoStarvedRuns() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anExpectedOutageIsNotShownByStarvedRuns(boolean stopped) throws InterruptedException {
         RunSummary outage = found(AnomalyKind.UNAVAILABLE);
         ExpectedVerdict invalid = Results.control(1, Status.VALID).expected();
         repetition = () -> {
             delays.add(Instant.now());
+            if (stopped) {
+                runs.stop();
+            }
             return new RunSummary(outage.key(), invalid, outage.outcome(), 0, "", List.of());
         };
         assertThat(start("light", 1)).isDone();

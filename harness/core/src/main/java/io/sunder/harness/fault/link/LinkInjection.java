@@ -118,7 +118,9 @@ final class LinkInjection implements Injection {
             BrokerCluster cluster, LinkMesh mesh, Predicate<LinkId> chosen, LinkFault fault) {
         Map<LinkId, Direction> links = new TreeMap<>();
         mesh.links().stream().filter(chosen).forEach(link -> links.put(link, fault.direction()));
-        return links.isEmpty() ? Optional.empty() : Optional.of(new LinkInjection(cluster, mesh, links, fault.effect()));
+        return links.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new LinkInjection(cluster, mesh, links, fault.effect()));
     }
 
     /**

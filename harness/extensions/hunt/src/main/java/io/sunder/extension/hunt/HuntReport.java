@@ -90,7 +90,9 @@ final class HuntReport {
      * @param which follows the word "episodes" in the shortfall
      */
     static List<String> tooFew(List<RunSummary> episodes, String which) {
-        long judged = new Criterion.Sample(episodes.stream().map(RunSummary::criterion).toList()).judged();
+        long judged = new Criterion.Sample(
+                        episodes.stream().map(RunSummary::criterion).toList())
+                .judged();
         return judged >= MIN_EPISODES || episodes.stream().anyMatch(RunSummary::hasCertainlyFailed)
                 ? List.of()
                 : List.of("only " + counted(judged, "episode") + which + " reached a verdict, but a hunt needs "

@@ -68,7 +68,8 @@ final class ExtraResultCauses {
             return Optional.of(reprocessed(input, processed.get(0), processed.get(1), writes));
         }
         Optional<Cause> retry = processed.stream()
-                .flatMap(fetch -> writes.stream().flatMap(write -> retried(input, fetch, write, writes, copies.size()).stream()))
+                .flatMap(fetch ->
+                        writes.stream().flatMap(write -> retried(input, fetch, write, writes, copies.size()).stream()))
                 .findFirst();
         if (retry.isPresent() || fetches.size() < 2 || writes.size() > 1) {
             return retry;
