@@ -85,6 +85,18 @@ class VerifiableClientTest {
     }
 
     @Test
+    void aMalformedLineLeavesTheRangesOfOtherLines() throws IOException {
+        ImportedLogs found = ImportedLogs.of(
+                folder,
+                "consumer.log",
+                partitions("partitions_assigned", 1002, 0)
+                        + consumed(0, 1, 2, 1020)
+                        + event("records_consumed", 1030, ",\"partitions\":[{")
+                        + consumed(4, 5, 2, 1040));
+        assertEquals(2, check(found).operations().get("poll").ok());
+    }
+
+    @Test
     void logsOfOneRunAreMergedByTime() throws IOException {
         // Acknowledged out of order and read before the acknowledgement, with logging statements in between.
         ImportedLogs found = ImportedLogs.of(

@@ -10,6 +10,7 @@ import io.sunder.histories.check.index.GroupProgress.CommitAhead;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Absence;
+import io.sunder.histories.check.rule.InjectedResets;
 import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Ruling;
@@ -18,7 +19,11 @@ import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -43,6 +48,9 @@ public final class GroupOrder {
      * separately.
      */
     private final LongOpenHashSet lostCommitEvents = new LongOpenHashSet();
+
+    /** By fetch offset, the event of the first return that each injected error has explained. */
+    private final Map<Long, List<Long>> resetEvents = new HashMap<>();
 
     private final Report report;
 
@@ -94,7 +102,7 @@ public final class GroupOrder {
         boolean back = move.hasPreviousPosition() ? move.to() < move.from() : move.again();
         boolean below =
                 move.committed().filter(commit -> move.to() < commit.offset()).isPresent();
-        if ((below || back) && wasResetByInjectedError(move)) {
+        if ((below || back) && spendInjectedError(move, rebalanced)) {
             Note note = new Note(Optional.of("an injected OFFSET_OUT_OF_RANGE: auto.offset.reset applies"));
             report.add(backwards(AnomalyKind.REDELIVERY, note, move, row));
         } else if ((below || back) && mayHaveBeenOutOfRange(move)) {
@@ -120,18 +128,35 @@ public final class GroupOrder {
         }
     }
 
-    /** Returns whether the member is at the start of the log, after an injected error for its previous position. */
-    private boolean wasResetByInjectedError(Move move) {
+    /**
+     * Returns whether the member is at the start of the log, after an injected error for its previous position. An
+     * error explains one return: a position that the group has reached again after that needs another.
+     */
+    private boolean spendInjectedError(Move move, boolean rebalanced) {
         long position = startOffset(move);
         String end = partition.history().clients().endOf(move.process());
-        return partition.history().faults().all().stream()
-                        .anyMatch(fault -> fault.effects()
-                                .clientEnds(Effect.INJECTED_ERROR)
-                                .contains(end))
-                && partition.injectedResets().firstFrom(partition.name(), position, move.event()).stream()
-                        .anyMatch(offset -> first(position, offset, true) == Records.NONE
-                                && first(position, offset, false) == Records.NONE)
-                && partition.retainedBelow(move.to(), absence(move)).isEmpty();
+        if (partition.history().faults().all().stream()
+                .noneMatch(fault ->
+                        fault.effects().clientEnds(Effect.INJECTED_ERROR).contains(end))) {
+            return false;
+        }
+        InjectedResets.Errors errors = partition
+                .injectedResets()
+                .firstFrom(partition.name(), position, move.event())
+                .orElse(null);
+        if (errors == null
+                || first(position, errors.offset(), true) != Records.NONE
+                || first(position, errors.offset(), false) != Records.NONE
+                || partition.retainedBelow(move.to(), absence(move)).isPresent()) {
+            return false;
+        }
+        long reached = rebalanced ? move.committed().map(Commits.Floor::event).orElse(-1L) : move.fromEvent();
+        List<Long> spent = resetEvents.computeIfAbsent(errors.offset(), _ -> new ArrayList<>());
+        long before = spent.stream().filter(event -> event <= reached).count();
+        if (before == spent.size() && before < errors.count()) {
+            spent.add(move.event());
+        }
+        return before < errors.count();
     }
 
     private static long startOffset(Move move) {

@@ -6,11 +6,13 @@ import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -20,8 +22,8 @@ import java.util.TreeMap;
 public final class InjectedResets {
     private final TraceFile trace;
     private final Map<Long, FetchApi.Request> requests = new HashMap<>();
-    /** The number of events before the first such error, by Kafka's name of the partition and by fetch offset. */
-    private final Map<String, NavigableMap<Long, Long>> errors = new HashMap<>();
+    /** The number of events before each such error, by Kafka's name of the partition and by fetch offset. */
+    private final Map<String, NavigableMap<Long, List<Long>>> errors = new HashMap<>();
 
     private boolean read;
 
@@ -29,8 +31,11 @@ public final class InjectedResets {
         this.trace = trace;
     }
 
-    /** Returns the lowest fetch offset from a position on that got the error, if it did so before an event. */
-    public synchronized OptionalLong firstFrom(String partition, long position, long event) {
+    /** A fetch offset, and how often it got the error. */
+    public record Errors(long offset, long count) {}
+
+    /** Returns the lowest fetch offset from a position on that got the error, with its errors before an event. */
+    public synchronized Optional<Errors> firstFrom(String partition, long position, long event) {
         if (!read) {
             read = true;
             try {
@@ -41,7 +46,10 @@ public final class InjectedResets {
         }
         var first = errors.getOrDefault(TopicIncarnations.kafkaName(partition), Collections.emptyNavigableMap())
                 .ceilingEntry(position);
-        return first != null && first.getValue() <= event ? OptionalLong.of(first.getKey()) : OptionalLong.empty();
+        return Optional.ofNullable(first)
+                .map(at -> new Errors(
+                        at.getKey(),
+                        at.getValue().stream().filter(before -> before <= event).count()));
     }
 
     private void accept(TraceEntry entry) {
@@ -55,7 +63,8 @@ public final class InjectedResets {
                                 part.error().equals("OFFSET_OUT_OF_RANGE") && message.isInjected(part.partition()))
                         .flatMap(part -> request.positions().find(part.partition()).stream())
                         .forEach(position -> errors.computeIfAbsent(position.partition(), _ -> new TreeMap<>())
-                                .putIfAbsent(position.fetchOffset(), message.eventsBefore()));
+                                .computeIfAbsent(position.fetchOffset(), _ -> new ArrayList<>())
+                                .add(message.eventsBefore()));
             }
         }
     }

@@ -49,7 +49,7 @@ public final class PackedCalls implements ImportListener {
         return hasMissingEvidence;
     }
 
-    /** Returns whether any call has had the value of a record. */
+    /** Returns whether any call has had a record. */
     public boolean hasRecords() {
         return hasRecords;
     }
@@ -246,6 +246,7 @@ public final class PackedCalls implements ImportListener {
 
     @Override
     public void read(String consumer, String partition, long first, long last, long count) {
+        hasRecords = true;
         rare(to -> to.read(consumer, partition, first, last, count));
     }
 

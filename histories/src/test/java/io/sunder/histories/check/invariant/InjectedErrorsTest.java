@@ -138,6 +138,27 @@ class InjectedErrorsTest extends TracedRun {
         assertThat(verdict().count(AnomalyKind.NONMONOTONIC_POLL)).isEqualTo(violations);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 0"})
+    void anInjectedErrorExplainsOneReturnToTheLogStart(int errors, int violations) {
+        history = """
+                header assignment=subscribe
+                nemesis: error f begin client>1 effects injected-error=client>1
+                1: send orders-0 10 @ 0
+                1: send orders-0 11 @ 1
+                2: subscribe orders
+                2: rebalanced orders-0=0
+                2: read orders-0 0=10 1=11
+                2: read orders-0 0=10 1=11
+                2: read orders-0 0=10
+                """;
+        for (int i = 0; i < errors; i++) {
+            trace.fetchFailed(trace.fetch(CLIENT, 1, 2, 0, -1), "OFFSET_OUT_OF_RANGE");
+            trace.injected();
+        }
+        assertThat(verdict().count(AnomalyKind.NONMONOTONIC_POLL)).isEqualTo(violations);
+    }
+
     @Test
     void anInjectedErrorIsNoEvidenceAboutTheLeader() {
         history = "header";
