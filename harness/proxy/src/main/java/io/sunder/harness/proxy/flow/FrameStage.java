@@ -205,9 +205,14 @@ final class FrameStage extends TimedStage {
         }
     }
 
+    /** The error counts when a response carries it, which that of a throttled Fetch does not. */
     private void reject(FrameRule rule, Rejection rejection) {
         rule.meter().entered.add(scanner.frameBytes());
-        protocolState.reject(scanner.request().orElseThrow(), rejection);
+        protocolState.reject(scanner.request().orElseThrow(), new Rejection(rejection.request(), frame -> {
+            Optional<Rejection.Replacement> response = rejection.response().apply(frame);
+            response.ifPresent(_ -> rule.meter().framesAffected.increment());
+            return response;
+        }));
         replace(rejection.request());
     }
 
@@ -219,7 +224,9 @@ final class FrameStage extends TimedStage {
     }
 
     private void applyRule(FrameRule rule) {
-        rule.meter().framesAffected.increment();
+        if (rule.action() != FrameRule.Action.ERROR) {
+            rule.meter().framesAffected.increment();
+        }
         switch (rule.action()) {
             case HOLD -> gate = Optional.of(new Gate(flow, rule, Gate.NEVER));
             case DELAY -> gate = Optional.of(new Gate(flow, rule, rule.latencyNanos(flow.random())));

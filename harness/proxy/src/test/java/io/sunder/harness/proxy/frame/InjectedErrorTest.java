@@ -11,6 +11,7 @@ import io.sunder.harness.proxy.frame.ErrorPlaces.Place;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -30,6 +31,8 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -61,6 +64,7 @@ class InjectedErrorTest {
     private final List<ApiKeys> received = Collections.synchronizedList(new ArrayList<>());
     private ServerFixture fixture;
     private String proxy;
+    private volatile int throttleMs;
 
     @BeforeEach
     void start() throws IOException {
@@ -136,6 +140,9 @@ class InjectedErrorTest {
                                     .setIsrNodes(List.of(1)))));
             return data;
         }
+        if (api == ApiKeys.FETCH) {
+            return new FetchResponseData().setThrottleTimeMs(throttleMs);
+        }
         ProduceResponseData data = new ProduceResponseData();
         data.responses()
                 .add(new ProduceResponseData.TopicProduceResponse()
@@ -191,6 +198,34 @@ class InjectedErrorTest {
             assertEquals(
                     List.of(ApiKeys.API_VERSIONS, ApiKeys.API_VERSIONS, ApiKeys.PRODUCE),
                     received.stream().filter(api -> api != ApiKeys.METADATA).toList());
+        }
+    }
+
+    @Test
+    void anErrorCountsOnlyIfTheResponseCarriesIt() throws IOException {
+        add("upstream", "'api':'Fetch','error':'NOT_LEADER_OR_FOLLOWER'");
+        throttleMs = 100;
+        fetch();
+        assertInjected(0);
+        throttleMs = 0;
+        fetch();
+        assertInjected(1);
+    }
+
+    private void fetch() throws IOException {
+        RequestHeader header = new RequestHeader(ApiKeys.FETCH, (short) 12, "reader", 1);
+        FetchRequestData fetch = new FetchRequestData()
+                .setTopics(List.of(new FetchRequestData.FetchTopic()
+                        .setTopic("orders")
+                        .setPartitions(List.of(new FetchRequestData.FetchPartition()))));
+        ByteBuffer request = RequestUtils.serialize(header.data(), header.headerVersion(), fetch, header.apiVersion());
+        int port = Integer.parseInt(proxy.substring(proxy.lastIndexOf(':') + 1));
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+            out.writeInt(request.remaining());
+            Channels.newChannel(out).write(request);
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            in.skipNBytes(in.readInt());
         }
     }
 
