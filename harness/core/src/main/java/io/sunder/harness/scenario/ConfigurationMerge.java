@@ -11,9 +11,11 @@ import io.sunder.harness.io.yaml.ListSyntax;
 import io.sunder.harness.io.yaml.YamlLayout;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.scenario.ConfigurationReader.Imported;
+import io.sunder.histories.history.Contract.Acks;
 import io.sunder.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -256,6 +258,11 @@ final class ConfigurationMerge {
 
     private void clients() {
         Map<String, String> producer = new HashMap<>(base.workload().get(Workload.PRODUCER));
+        // The weakest producer counts. In the order of their names, that is the first.
+        base.workload().get(Workload.PRODUCER_ACKS).stream()
+                .map(Acks::json)
+                .min(Comparator.naturalOrder())
+                .ifPresent(acks -> producer.put("acks", acks));
         Map<String, String> consumer = new HashMap<>(base.workload().get(Workload.CONSUMER));
         if (own.at("workload.name").filter(name -> name.is("group")).isEmpty()) {
             OF_GROUPS.stream()

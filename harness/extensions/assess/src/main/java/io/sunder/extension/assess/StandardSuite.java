@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The failures of the catalogue that a team should test every night. A sound configuration survives all of them. */
 final class StandardSuite implements Suite {
@@ -58,6 +59,13 @@ final class StandardSuite implements Suite {
             // Every runtime gets the scenarios for real nodes, so that they can be compared.
             Trial.all(Failure.named(name), tested).forEach(trial -> add(new FailureScenario(trial, false), suite));
         }
+        Stream.of(Weakness.values())
+                .filter(weakness -> !FAILURES.contains(weakness.failure))
+                .flatMap(weakness -> Trial.all(Failure.named(weakness.failure), suite.configuration).stream())
+                .filter(trial -> !files.isEmpty() && trial.isCalledFor())
+                .map(trial -> trial.failure().name())
+                .distinct()
+                .forEach(name -> suite.leaveOut(name + ", which 'sunder assess' tries for such settings"));
         return suite.build();
     }
 

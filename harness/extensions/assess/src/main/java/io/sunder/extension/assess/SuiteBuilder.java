@@ -4,6 +4,8 @@ import io.sunder.extension.assess.input.Configuration;
 import io.sunder.extension.assess.input.ConfigurationFiles;
 import io.sunder.extension.assess.input.Note;
 import io.sunder.harness.campaign.suite.Suite;
+import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.scenario.ClusterSettings;
 import io.sunder.harness.scenario.MatrixCell;
@@ -17,9 +19,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The configuration that a suite tests, and the scenarios and notes that the suite has added for it. */
 final class SuiteBuilder {
@@ -49,17 +53,32 @@ final class SuiteBuilder {
                 count(given, "brokers", cluster.brokers()), count(given, "controllers", cluster.controllers()), false);
         configuration = read.with(
                 file -> options.apply(file.with("properties", properties)).inFull());
+        for (String name : FailureScenario.replacedDefaults(configuration.scenario())) {
+            if (given.at("properties").stream()
+                    .flatMap(set -> set.map().keySet().stream())
+                    .anyMatch(key -> ClusterSpec.name(key).equals(name))) {
+                throw new UsageException("an option sets " + name + ", but each topic of the suite has a value of its"
+                        + " own; change the topics in the files of --from");
+            }
+        }
         if (!files.isEmpty()) {
             notes.add("settings from "
                     + String.join(", ", files.stream().map(Path::toString).toList()));
-            Map<String, String> tested = ScenarioWriter.settings(configuration.scenario());
-            ScenarioWriter.settings(read.scenario()).forEach((key, value) -> {
-                if (!value.equals(tested.get(key))) {
-                    notes.add("replaced: " + key + "=" + value + ", by an option");
-                }
-            });
+            noteReplaced(read);
         }
         read.notes().forEach(this::note);
+    }
+
+    private void noteReplaced(Configuration read) {
+        Optional.ofNullable(read.origins().get("target"))
+                .ifPresent(origin -> notes.add("replaced: the release at " + origin + ", by an option"));
+        Map<String, String> stated = ScenarioWriter.settings(read.scenario());
+        Map<String, String> tested = ScenarioWriter.settings(configuration.scenario());
+        Stream.concat(stated.keySet().stream(), tested.keySet().stream())
+                .distinct()
+                .filter(key -> !Objects.equals(stated.get(key), tested.get(key)))
+                .map(key -> stated.containsKey(key) ? key + "=" + stated.get(key) : "the default of " + key)
+                .forEach(what -> notes.add("replaced: " + what + ", by an option"));
     }
 
     private static Configuration sound(Map<String, ?> properties) {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a scenario's {@code from}, and {@code --from}. */
@@ -80,6 +81,35 @@ class FromFilesTest {
 
         assertThatThrownBy(() -> compile("from: [kafka.yaml, mine.yaml]"))
                 .hasMessageContaining("name it before --from");
+    }
+
+    @Test
+    void theWeakestProducerOfAScenarioCounts() throws IOException {
+        write("mine.yaml", "name: mine\nworkload: {producers: 2, producer-acks: [all, 1]}\n");
+
+        assertThat(compile("from: mine.yaml").workload().get(Workload.PRODUCER)).containsEntry("acks", "1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "min.insync.replicas=2, min.insync.replicas=2, 0",
+        "min.insync.replicas=2, '', 1",
+        "'', unclean.leader.election.enable=true, 1"
+    })
+    void aWeakSettingOfOnlySomeNodesCannotPass(String ofOthers, String ofLast, int obstacles) throws IOException {
+        for (int id = 1; id <= 3; id++) {
+            write(id + ".properties", """
+                    node.id=%d
+                    process.roles=broker,controller
+                    controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093
+                    default.replication.factor=3
+                    %s
+                    """.formatted(id, id < 3 ? ofOthers : ofLast));
+        }
+
+        assertThat(obstacles(compile("from: [1.properties, 2.properties, 3.properties]")))
+                .hasSize(obstacles)
+                .allMatch(reason -> reason.toString().contains("differ in"));
     }
 
     @Test

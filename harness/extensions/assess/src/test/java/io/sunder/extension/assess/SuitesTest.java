@@ -127,6 +127,26 @@ class SuitesTest {
         assertThat(first.schedule().plannedTime()).hasMillis(ms);
     }
 
+    @ParameterizedTest
+    @CsvSource({"default.replication.factor", "min.insync.replicas"})
+    void aVariedDefaultThatNoTopicTakesIsRefused(String name) {
+        String topics = "topics: [{name: paid, config: {min.insync.replicas: 2}}]";
+
+        assertThatThrownBy(() -> work("standard", topics, "properties." + name + "=1,3"))
+                .isInstanceOf(UsageException.class)
+                .hasMessageContaining(name);
+    }
+
+    @Test
+    void theNotesNameAReplacedDefaultAndAWeaknessThatOnlyAnAssessmentTries() throws IOException {
+        String mine = "properties: {offsets.topic.replication.factor: 1}\ntopics: [{name: paid}]";
+        SuiteWork work = work("standard", mine, "properties.min.insync.replicas=2");
+
+        assertThat(work.scope().notes())
+                .containsOnlyOnce("replaced: the default of properties.min.insync.replicas, by an option")
+                .anyMatch(note -> note.startsWith("left out: coordinator-disk-lost"));
+    }
+
     @Test
     void anUnknownSuiteIsRefused() {
         assertThatThrownBy(() -> Suite.named("standrad"))

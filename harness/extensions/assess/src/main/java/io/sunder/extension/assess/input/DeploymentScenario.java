@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Scales a {@link DeclaredCluster} down to a scenario that has the same failure modes. Not thread-safe. */
@@ -105,6 +106,9 @@ final class DeploymentScenario {
                 Stream.concat(Stream.of(producer, consumer), autoCommitting.stream())
                         .toList(),
                 topics);
+        noteUnequal(Risk.MIN_ISR, topics, brokers, "brokers");
+        noteUnequal(Risk.MIN_ISR, topics, combined ? List.of() : controllers, "controllers");
+        noteUnequal(Risk.UNCLEAN_ELECTION, topics, controllers, "controllers");
         noteShortRetention();
         deployment.versions.stream()
                 .filter(version -> target.isPresent() && !target.get().equals("kafka:" + version.value()))
@@ -234,12 +238,23 @@ final class DeploymentScenario {
         if (risk == Risk.REPLICATION) {
             return risk.weakness(Integer.toString(topic.replicationFactor()));
         }
+        return weaknesses(risk, topic, deployment.nodes).min().orElse(0);
+    }
+
+    private static LongStream weaknesses(Risk risk, TopicSpec topic, List<Node> nodes) {
         String ofKafka = KafkaDefinitions.BROKER.defaultOf(risk.setting).orElseThrow();
-        return deployment.nodes.stream()
+        return nodes.stream()
                 .map(node -> node.find(risk.setting).map(DeclaredSetting::value).orElse(ofKafka))
-                .mapToLong(ofNode -> risk.weakness(topic.config().getOrDefault(risk.setting, ofNode)))
-                .min()
-                .orElse(0);
+                .mapToLong(ofNode -> risk.weakness(topic.config().getOrDefault(risk.setting, ofNode)));
+    }
+
+    /** The value of the node that leads counts, and a run does not choose the weakest one to lead. */
+    private void noteUnequal(Risk risk, List<TopicSpec> topics, List<Node> nodes, String role) {
+        if (topics.stream()
+                .anyMatch(topic -> weaknesses(risk, topic, nodes).distinct().count() > 1)) {
+            notes.untested("the " + role + " differ in " + risk.setting
+                    + ", and the weakest need not lead in a run; give all the same value");
+        }
     }
 
     /** Numbers the nodes as a scenario does. */
