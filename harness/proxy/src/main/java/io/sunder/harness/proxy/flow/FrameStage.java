@@ -210,7 +210,7 @@ final class FrameStage extends TimedStage {
         rule.meter().entered.add(scanner.frameBytes());
         protocolState.reject(scanner.request().orElseThrow(), new Rejection(rejection.request(), frame -> {
             Optional<Rejection.Replacement> response = rejection.response().apply(frame);
-            response.ifPresent(_ -> rule.meter().framesAffected.increment());
+            response.ifPresent(carrying -> rule.meter().framesAffected.increment());
             return response;
         }));
         replace(rejection.request());

@@ -115,6 +115,7 @@ public record ShuffleLeadersFault(String topic, Duration every, List<String> exc
         private final Roles roles;
         private final RandomGenerator random;
         private final AtomicInteger elected = new AtomicInteger();
+        private int rounds;
 
         ShuffleInjection(FaultContext context, List<String> partitions, RandomGenerator random) {
             super(context, KIND.name(), partitions, Effect.ELECTION.on(partitions), every);
@@ -130,8 +131,10 @@ public record ShuffleLeadersFault(String topic, Duration every, List<String> exc
         @Override
         void round() {
             Map<String, List<Integer>> round = new LinkedHashMap<>();
+            // Otherwise, a short fault on few partitions would draw no election at all with some seeds.
+            boolean overdue = rounds++ >= 2 && elected.get() == 0;
             for (String partition : targets()) {
-                if (random.nextBoolean()) {
+                if (random.nextBoolean() || overdue) {
                     withAnotherLeader(partition).ifPresent(replicas -> round.put(partition, replicas));
                 }
             }
