@@ -140,6 +140,16 @@ class AdminFaultsTest {
     }
 
     @Test
+    void aShuffleElectsEvenIfChanceDrawsNoPartition() {
+        Injection shuffle = SHUFFLE.inject(context, () -> 0L).orElseThrow();
+        shuffle.start();
+        await().atMost(60, SECONDS).until(() -> shuffle.witness().isPresent());
+        shuffle.heal();
+
+        assertEquals(Optional.of("the controller held 1 election"), shuffle.witness());
+    }
+
+    @Test
     void aShuffleLeavesItsExceptionsToOtherFaults() {
         roles.partitions = List.of("orders-0", "orders-1");
         Injection shuffle = build(new ShuffleLeadersFault("orders", Duration.ofMillis(10), List.of("orders-0")));
