@@ -1,5 +1,7 @@
 package io.sunder.harness.run.plan;
 
+import io.sunder.harness.fault.nemesis.Schedule;
+import io.sunder.harness.fault.nemesis.ScheduleEntry;
 import io.sunder.harness.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,6 +82,20 @@ public record JvmSizing(Scenario scenario) {
     }
 
     private boolean isLong() {
-        return scenario.limits().time().compareTo(LONG_RUN) >= 0;
+        return expectedTime().compareTo(LONG_RUN) >= 0;
+    }
+
+    /** The time limit that follows from steps gives each of them far longer than it takes, unless it says so itself. */
+    private Duration expectedTime() {
+        Schedule schedule = scenario.schedule();
+        boolean endsWithSteps = schedule.hasSteps()
+                && scenario.nemesis().isEmpty()
+                && scenario.document().at("time-limit").isEmpty();
+        return !endsWithSteps
+                ? scenario.limits().time()
+                : schedule.entries().stream()
+                        .flatMap(entry ->
+                                entry instanceof ScheduleEntry.Wait wait ? wait.within().stream() : Stream.empty())
+                        .reduce(schedule.plannedTime(), Duration::plus);
     }
 }

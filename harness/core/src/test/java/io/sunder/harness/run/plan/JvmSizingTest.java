@@ -3,6 +3,7 @@ package io.sunder.harness.run.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.scenario.ScenarioFile;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,18 @@ class JvmSizingTest {
             """)
     void theOptionsOfNodesFollowTheScenario(String keys, String options) {
         assertThat(String.join(" ", of(keys).nodeOptions())).isEqualTo(options);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {wait: {acked: 9}}              | false
+            {wait: {acked: 9}, within: 10m} | true
+            {wait: 1m}                      | true
+            """)
+    void manyStepsMakeARunLongOnlyIfTheySaySo(String step, boolean isLong) {
+        JvmSizing sizing = of("faults: " + Collections.nCopies(30, step));
+
+        assertThat(sizing.nodeOptions().contains("-XX:TieredStopAtLevel=4")).isEqualTo(isLong);
     }
 
     @Test
