@@ -9,10 +9,15 @@ import io.sunder.harness.scenario.MatrixCell;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine.Option;
 
 /** The option {@code --trust} of the commands that run a scenario file. */
 public final class TrustOption {
+    /** All cells of a matrix may have the same notice. */
+    private final Set<String> shown = ConcurrentHashMap.newKeySet();
+
     @Option(
             names = "--trust",
             description =
@@ -30,7 +35,11 @@ public final class TrustOption {
     }
 
     public TrustPolicy policy() {
-        return new TrustPolicy(Seal.ofThisUser(), trusted, System.err::println);
+        return new TrustPolicy(Seal.ofThisUser(), trusted, notice -> {
+            if (shown.add(notice)) {
+                System.err.println(notice);
+            }
+        });
     }
 
     /**
