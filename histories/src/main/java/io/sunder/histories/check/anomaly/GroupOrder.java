@@ -1,7 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import static io.sunder.histories.verdict.Plurals.counted;
-
 import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Commits;
@@ -9,12 +7,10 @@ import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.CommitAhead;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.index.Records;
-import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.InjectedResets;
 import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Ruling;
-import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -22,27 +18,21 @@ import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.IntConsumer;
-import java.util.function.IntFunction;
-import java.util.stream.LongStream;
 
 /**
  * Checks where group members start and continue. {@code lost-commit}: a member starts below the committed offset.
- * {@code group-skip}: the group skips a record that no member received. {@code redelivery}: a rebalance moves a member
- * back, which is allowed. Without a rebalance, {@code nonmonotonic-poll} and {@code poll-skip} apply as for any
- * consumer. {@code commit-ahead}: a member commits past records that no member received.
+ * {@code redelivery}: a rebalance moves a member back, which is allowed. Without a rebalance, {@code nonmonotonic-poll}
+ * applies as for any consumer. {@link GroupSkips} checks the moves that go ahead.
  */
 public final class GroupOrder {
     private final PartitionCheck partition;
     private final Records records;
     private final GroupProgress progress;
     private final GroupRewinds rewinds;
-    private final SkippedRecords skippedAndReceived;
-    private final SkippedRecords skippedByAll;
+    private final GroupSkips skips;
+
     /**
      * Events in which a member resumed below the committed offset. The resulting redeliveries are not reported
      * separately.
@@ -60,28 +50,14 @@ public final class GroupOrder {
         this.records = partition.records();
         this.progress = progress;
         this.rewinds = new GroupRewinds(partition, progress);
-        this.skippedAndReceived = new SkippedRecords(partition, rows -> forEachSkippable(true, rows), any -> true);
-        this.skippedByAll = new SkippedRecords(partition, rows -> forEachSkippable(false, rows), any -> true);
-    }
-
-    /** Visits the range in which the members have moved. */
-    private void forEachSkippable(boolean received, IntConsumer action) {
-        LongSummaryStatistics range = progress.moves().stream()
-                .flatMapToLong(move -> LongStream.of(move.from(), move.highestCommit(), move.to()))
-                .filter(offset -> offset >= 0)
-                .summaryStatistics();
-        records.forEachBetween(range.getMin(), range.getMax(), row -> {
-            if (isSkippable(row, received)) {
-                action.accept(row);
-            }
-        });
+        this.skips = new GroupSkips(partition, report, progress);
     }
 
     public static void check(PartitionCheck partition, Report report) {
         for (GroupProgress progress : partition.index().groups()) {
             GroupOrder order = new GroupOrder(partition, report, progress);
             progress.moves().forEach(order::moved);
-            progress.commitsAhead().forEach(order::ahead);
+            progress.commitsAhead().forEach(order.skips::ahead);
             new CoordinatorState(partition, report, progress).check();
             if (partition.overlapsChanges(progress.firstPositionEvent(), progress.lastPollEvent())) {
                 report.compared(Guarantee.MONOTONIC_READS, progress.continuedPolls(), "read");
@@ -111,7 +87,6 @@ public final class GroupOrder {
             }
         } else if (below && (rebalanced || back)) {
             lostCommit(move, row, rebalanced);
-
         } else if (back) {
             checkRegression(move, row, rebalanced);
         } else {
@@ -119,11 +94,11 @@ public final class GroupOrder {
                 checkRegression(move, row, true); // a rebalance event had reported the start offset
             }
             if (move.hasPreviousPosition() && !rebalanced) {
-                skipped(move, move.from());
+                skips.skipped(move, move.from());
             } else if (move.committed().isPresent() && move.to() > move.highestCommit()) {
-                skipped(move, move.highestCommit());
+                skips.skipped(move, move.highestCommit());
             } else if (move.highestCommit() != Records.NONE && move.to() > move.highestCommit()) {
-                startedLate(move);
+                skips.startedLate(move);
             }
         }
     }
@@ -145,9 +120,9 @@ public final class GroupOrder {
                 .firstFrom(partition.name(), position, move.event())
                 .orElse(null);
         if (errors == null
-                || first(position, errors.offset(), true) != Records.NONE
-                || first(position, errors.offset(), false) != Records.NONE
-                || partition.retainedBelow(move.to(), absence(move)).isPresent()) {
+                || skips.first(position, errors.offset(), true) != Records.NONE
+                || skips.first(position, errors.offset(), false) != Records.NONE
+                || partition.retainedBelow(move.to(), skips.absence(move)).isPresent()) {
             return false;
         }
         long reached = rebalanced ? move.committed().map(Commits.Floor::event).orElse(-1L) : move.fromEvent();
@@ -172,25 +147,26 @@ public final class GroupOrder {
     private boolean mayHaveBeenOutOfRange(Move move) {
         long startOffset = startOffset(move);
         if (progress.commitsAhead().stream()
-                .noneMatch(ahead -> ahead.committed() == startOffset && ahead.event() < move.event() && skips(ahead))) {
+                .noneMatch(ahead ->
+                        ahead.committed() == startOffset && ahead.event() < move.event() && passesRecords(ahead))) {
             return false;
         }
         int row = partition.firstSeenAtOrBeyond(startOffset - 1);
         return (row == Records.NONE || partition.seenEvent(row) > Math.max(move.offsetFetchAfter(), move.fromEvent()))
-                && (partition.retainedBelow(move.to(), absence(move)).isEmpty() || mayBeLogEnd(move));
+                && (partition.retainedBelow(move.to(), skips.absence(move)).isEmpty() || skips.mayBeLogEnd(move));
     }
 
     /** A correct client also commits beyond its last record, if transaction markers and aborted records follow it. */
-    private boolean skips(CommitAhead ahead) {
+    private boolean passesRecords(CommitAhead ahead) {
         return !partition.index().hasTransactions()
-                || first(ahead.from(), ahead.committed(), true) != Records.NONE
-                || first(ahead.from(), ahead.committed(), false) != Records.NONE;
+                || skips.first(ahead.from(), ahead.committed(), true) != Records.NONE
+                || skips.first(ahead.from(), ahead.committed(), false) != Records.NONE;
     }
 
     private void lostCommit(Move move, int row, boolean rebalanced) {
         lostCommitEvents.add(move.event());
         Commits.Floor commit = move.committed().orElseThrow();
-        String text = describeMember(move) + " started " + partition.name() + " at offset " + move.to() + " ("
+        String text = skips.describeMember(move) + " started " + partition.name() + " at offset " + move.to() + " ("
                 + partition.at(move.event()) + "), although the group had committed " + commit.acknowledged() + " ("
                 + partition.at(commit.event()) + ")";
         report.add(partition
@@ -221,7 +197,7 @@ public final class GroupOrder {
                 .or(() -> partition.toLogStart(
                         partition.rules().commits().expiry(commit.existedEvent(), move.event()),
                         move.to(),
-                        absence(move)))
+                        skips.absence(move)))
                 .or(() -> lostPosition(commit.acknowledged(), commit.event(), move))
                 .or(() ->
                         move.to() < move.from() ? lostPosition(move.from(), move.fromEvent(), move) : Ruling.FORBIDDEN);
@@ -248,7 +224,7 @@ public final class GroupOrder {
 
     private Anomaly backwards(AnomalyKind kind, Judgement ruling, Move move, int row) {
         String read = " (" + partition.at(move.event()) + ")";
-        String text = describeMember(move);
+        String text = skips.describeMember(move);
         if (!move.hasPreviousPosition()) {
             text += " read offset " + move.to() + " of " + partition.name() + " again" + read;
         } else if (move.to() < move.from()) {
@@ -263,196 +239,5 @@ public final class GroupOrder {
         return partition
                 .anomaly(kind, ruling, move.to(), row, () -> explanation, move.fromEvent(), move.event())
                 .ofClient(partition.clients().consumer(move.process()));
-    }
-
-    /** Checks the offsets that the group skipped, from {@code from} to the end of the move. */
-    private void skipped(Move move, long from) {
-        int unreceived = skippedByAll.first(from, move.to(), row -> isCandidate(row, false));
-        if (unreceived == Records.NONE) {
-            unreceived = skippedByAll.first(
-                    from,
-                    move.to(),
-                    row -> !partition
-                            .rules()
-                            .cleanup()
-                            .deletion(row, absence(move))
-                            .isPermitted());
-        }
-        if (unreceived == Records.NONE) {
-            if (move.hasPreviousPosition()
-                    && from == move.from()
-                    && skippedAndReceived.first(from, move.to(), any -> true) != Records.NONE) {
-                reportSkip(AnomalyKind.POLL_SKIP, move, from, true, "which other members received");
-            }
-            return;
-        }
-        if (Processing.skipped(partition.transactions(), progress, records.offset(unreceived))) {
-            return; // a record that transactions skip is reported as lost-processing
-        }
-
-        if (from == move.from() || !mayBeLogEnd(move)) {
-            reportSkip(AnomalyKind.GROUP_SKIP, move, from, false, "which no member received");
-        } else {
-            reportSkip(
-                    AnomalyKind.LOST_COMMIT,
-                    move,
-                    from,
-                    false,
-                    "as if nothing had been committed and auto.offset.reset were latest");
-        }
-    }
-
-    /** Checks a member that started beyond every commit of its group, although it resets to the earliest offset. */
-    private void startedLate(Move move) {
-        long from = move.highestCommit();
-        IntFunction<Ruling> rule = row -> partition.skip(
-                row,
-                () -> partition.positions().ofPosition(from, EventIndex.NONE, move.event()),
-                move.to(),
-                absence(move));
-        partition
-                .strictest(
-                        from,
-                        move.to(),
-                        row -> isSkippable(row, false)
-                                && !partition.newlyReported().skipped(progress, records.offset(row)),
-                        rule)
-                .ifPresent(skipped -> {
-                    int row = skipped.row();
-                    if (skipped.ruling().isForbidden()) {
-                        partition.newlyReported().addSkipped(progress, from, move.to());
-                    }
-                    String text = describeMember(move) + " started " + partition.name() + " at offset " + move.to()
-                            + " (" + partition.at(move.event())
-                            + "), which the group had not committed, and skipped value " + partition.value(row)
-                            + " at offset " + records.offset(row) + ", which no member received";
-                    report.add(partition
-                            .anomaly(
-                                    AnomalyKind.GROUP_SKIP,
-                                    skipped.ruling(),
-                                    records.offset(row),
-                                    row,
-                                    () -> text,
-                                    partition.existedEvent(row),
-                                    move.event())
-                            .upTo(skipped.lastOffset()));
-                });
-    }
-
-    private void reportSkip(AnomalyKind kind, Move move, long from, boolean received, String detail) {
-        long positionEvent = from == move.from()
-                ? move.fromEvent()
-                : move.committed().orElseThrow().event();
-        long writtenEvent = Math.min(
-                positionEvent, move.committed().map(Commits.Floor::writtenEvent).orElse(positionEvent));
-        Ruling reset = kind == AnomalyKind.LOST_COMMIT
-                ? partition
-                        .rules()
-                        .cleanup()
-                        .retention(from, move.event())
-                        .or(() -> partition.rules().commits().loss(writtenEvent, positionEvent, move.event()))
-                        .or(() -> partition.rules().commits().expiry(positionEvent, move.event()))
-                : partition.resetToEnd(from, move.to(), move.offsetFetchAfter(), move.event());
-        Optional<RuledRecord> strictest = (received ? skippedAndReceived : skippedByAll)
-                .strictest(
-                        from,
-                        move.to(),
-                        any -> true,
-                        row -> partition
-                                .skip(
-                                        row,
-                                        () -> partition.contract().resetsToEarliest()
-                                                ? partition.resetInDiscardedLog(row, positionEvent, move.event())
-                                                : partition
-                                                        .positions()
-                                                        .ofMember(progress, from, positionEvent, move.event()),
-                                        move.to(),
-                                        absence(move))
-                                .or(() -> reset));
-        if (strictest.isEmpty()) {
-            return;
-        }
-        RuledRecord skipped = strictest.get();
-        int row = skipped.row();
-        if (!received && skipped.ruling().isForbidden()) {
-            partition.newlyReported().addSkipped(progress, from, move.to());
-        }
-        String text = describeMember(move) + " continued at offset " + move.to() + " of " + partition.name() + " ("
-                + partition.at(move.event()) + "), although "
-                + (from == move.from() ? "its position was " : "the group had committed ") + from + " ("
-                + partition.at(positionEvent)
-                + "), and skipped value " + partition.value(row) + " at offset " + records.offset(row) + ", " + detail
-                + (skipped.count() > 1 ? "; it skipped " + counted(skipped.count(), "record") + " in all" : "");
-        Function<AnomalyKind, Anomaly> anomaly = reported -> partition
-                .anomaly(
-                        reported,
-                        skipped.ruling(),
-                        records.offset(row),
-                        row,
-                        () -> text,
-                        positionEvent,
-                        partition.existedEvent(row),
-                        move.event())
-                .withContext(positionEvent, move.event());
-        if (kind != AnomalyKind.GROUP_SKIP) {
-            report.add(anomaly.apply(kind));
-        }
-        if (!received) {
-            report.add(anomaly.apply(AnomalyKind.GROUP_SKIP)
-                    .upTo(skipped.lastOffset())
-                    .consequenceIf(kind == AnomalyKind.LOST_COMMIT));
-        }
-    }
-
-    /** With auto-commit, another member may have passed the offsets, and committed the position beyond them. */
-    private Absence absence(Move move) {
-        return progress.group().autoCommits()
-                ? Absence.by(move.event())
-                : Absence.between(partition.history().fetchedAfterEvent(move.process(), move.event()), move.event());
-    }
-
-    /** A record that is deleted before anyone reads it can still be skipped too early. */
-    private boolean isSkippable(int row, boolean received) {
-        return isCandidate(row, received) || (!received && !records.wasRead(row) && partition.wasDeleted(row));
-    }
-
-    private boolean isCandidate(int row, boolean received) {
-        return partition.isDeliverable(row) && progress.received().has(records.offset(row)) == received;
-    }
-
-    /**
-     * Returns whether the member's start offset may have been the log end offset, as with a reset to the latest offset.
-     */
-    private boolean mayBeLogEnd(Move move) {
-        return partition.mayBeLogEnd(move.to(), move.offsetFetchAfter());
-    }
-
-    /** Returns the first deliverable record in an offset range that some member received, or that none received. */
-    private int first(long from, long to, boolean received) {
-        return records.firstBetween(from, to, row -> isCandidate(row, received));
-    }
-
-    private void ahead(CommitAhead ahead) {
-        int row = first(ahead.from(), ahead.committed(), false);
-        if (row != Records.NONE) {
-            report.add(partition.anomaly(
-                    AnomalyKind.COMMIT_AHEAD,
-                    new Note(Optional.of("a client may commit any offset, and its group resumes there")),
-                    records.offset(row),
-                    row,
-                    () -> partition.clients().consumer(ahead.process()) + " committed offset " + ahead.committed()
-                            + " of "
-                            + partition.name() + " (" + partition.at(ahead.event())
-                            + "), although it had received no records from offset "
-                            + ahead.from() + " on; value " + partition.value(row) + " at offset "
-                            + records.offset(row) + " was not delivered to any member of "
-                            + progress.group().describe(),
-                    ahead.event()));
-        }
-    }
-
-    private String describeMember(Move move) {
-        return partition.clients().consumer(move.process()) + " of "
-                + progress.group().describe();
     }
 }
