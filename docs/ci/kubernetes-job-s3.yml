@@ -5,6 +5,7 @@
 # The secret holds the destination and the rclone settings:
 #   kubectl create secret generic sunder-s3 --from-literal=PLACE=my-bucket/tonight --from-literal=RCLONE_S3_PROVIDER=AWS \
 #     --from-literal=RCLONE_S3_ACCESS_KEY_ID=... --from-literal=RCLONE_S3_SECRET_ACCESS_KEY=...
+# Give each Job a new PLACE, or a shard that uploads nothing is merged with its earlier results.
 # A completed Job means only that all results were uploaded. To get the verdict, run:
 #   rclone copy :s3:my-bucket/tonight shards && sunder merge shards/*
 apiVersion: batch/v1

@@ -44,6 +44,8 @@ spec:
               shard=$((JOB_COMPLETION_INDEX + 1))
               case $WORK in */scenarios*) ;; run*) [ -z "$(ls /scenarios)" ] || WORK="$WORK /scenarios" ;; esac
               case $WORK in */from*) ;; run*) [ -z "$(ls /from)" ] || WORK="$WORK --from /from/*" ;; esac
+              # If this attempt is refused, the merge must not take earlier results for its own.
+              rm -f "/results/shards/$shard/shard.json"
               exec sunder $WORK --shard "$shard/$SHARDS" --folder "/results/shards/$shard"
           env:
             - name: SHARDS

@@ -107,7 +107,11 @@ public final class Merge {
 
     /** Returns the plan of all shards together. */
     public CampaignPlan plan() {
-        return first.plan();
+        return first.plan()
+                .withSkipped(shards.stream()
+                        .flatMap(shard -> shard.file.plan().skipped().stream())
+                        .distinct()
+                        .toList());
     }
 
     /** Returns the target, if the work is a hunt. */

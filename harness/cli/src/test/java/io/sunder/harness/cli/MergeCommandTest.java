@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.harness.campaign.ShardFile;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.Results.Status;
@@ -10,6 +11,7 @@ import io.sunder.harness.cli.option.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,33 @@ class MergeCommandTest {
         assertThat(folder.resolve("all/summary.html"))
                 .content()
                 .contains("3 of 3 runs done", "Compared with", "0 of 3");
+    }
+
+    @Test
+    void whatAnyShardCouldNotTestKeepsTheMergeFromPassing() throws IOException {
+        start("a", "--shard 1/2 --seeds 1..2");
+        start("b", "--shard 2/2 --seeds 1..2");
+        addResult("a", "quickstart", 1, Status.VALID);
+        addResult("b", "quickstart", 2, Status.VALID);
+        ShardFile last = ShardFile.read(folder.resolve("b")).orElseThrow();
+        var plan = last.plan().withSkipped(List.of("not tested: tiered storage"));
+        new ShardFile(last.shard(), plan, last.hunted(), last.untested(), last.ended()).write(folder.resolve("b"));
+
+        assertEquals(ExitCode.UNKNOWN, sunder("merge ~a ~b --folder ~all"));
+        assertThat(folder.resolve("all/summary.html")).content().contains("tiered storage");
+    }
+
+    /** The template for Kubernetes deletes that file before each attempt. */
+    @Test
+    void aShardWithoutItsFileIsMergedOnlyAfterItHasResumed() throws IOException {
+        start("a", "--shard 1/1 --seeds 1");
+        addResult("a", "quickstart", 1, Status.VALID);
+        Files.delete(folder.resolve("a/shard.json"));
+
+        assertEquals(ExitCode.USAGE, campaign("a", "--shard 1/1 --seeds 1 --rate 7"));
+        assertEquals(ExitCode.USAGE, sunder("merge ~a --folder ~all"));
+        assertEquals(ExitCode.VALID, campaign("a", "--shard 1/1 --seeds 1"));
+        assertEquals(ExitCode.VALID, sunder("merge ~a --folder ~all"));
     }
 
     @Test

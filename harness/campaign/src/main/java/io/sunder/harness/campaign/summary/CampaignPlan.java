@@ -48,6 +48,10 @@ public record CampaignPlan(
         return new CampaignPlan(entries, seeds, identities, skipped, cells, suites);
     }
 
+    public CampaignPlan withSkipped(List<String> skipped) {
+        return new CampaignPlan(entries, seeds, identities, skipped, cells, suites);
+    }
+
     /** Returns the entries that have no result in the list. */
     public List<RunKey> notRun(List<RunSummary> results) {
         Set<RunKey> run = results.stream().map(RunSummary::key).collect(Collectors.toSet());
