@@ -3,6 +3,7 @@ package io.sunder.harness.scenario;
 import io.sunder.harness.broker.InheritedSetting;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Security;
+import io.sunder.harness.broker.Target;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.RemoteStore;
@@ -65,6 +66,11 @@ public record ClusterSettings(
         return replacedBy(override).contains(withNodeId(other));
     }
 
+    /** Like {@link #replaces}, but a property for all nodes also replaces those of single nodes. */
+    public static boolean covers(String override, String other) {
+        return replaces(override, other) || replaces(override, ClusterSpec.name(other));
+    }
+
     private static List<String> replacedBy(String override) {
         String name = ClusterSpec.name(override);
         String nodes = withNodeId(override).substring(name.length());
@@ -106,6 +112,18 @@ public record ClusterSettings(
             }
         }
         return moved;
+    }
+
+    /**
+     * Returns a cluster with these nodes and properties.
+     *
+     * @throws IllegalArgumentException if a property is reserved, or names an unknown node
+     */
+    public ClusterSpec specOn(Target target) {
+        return ClusterSpec.of(target)
+                .withBrokers(brokers)
+                .withControllers(controllers)
+                .withProperties(properties);
     }
 
     /** Returns a copy with another number of controllers. */

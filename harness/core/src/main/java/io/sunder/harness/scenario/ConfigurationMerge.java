@@ -1,8 +1,11 @@
 package io.sunder.harness.scenario;
 
+import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.BootstrapTarget;
 import io.sunder.harness.broker.InheritedSetting;
 import io.sunder.harness.broker.KafkaDefinitions;
+import io.sunder.harness.broker.KafkaValues;
+import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.QuorumSettings;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
@@ -31,6 +34,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.config.TopicConfig;
 
 /**
  * Writes the cluster, the topics and the client settings of the user's files into a scenario. What the scenario has
@@ -73,6 +77,11 @@ final class ConfigurationMerge {
         if (target.isPresent() && (target.get().isMap() || target.get().text().startsWith(BootstrapTarget.PREFIX))) {
             throw target.get().error("an existing cluster has its own settings, so it cannot take those of files");
         }
+        // Without a version, the scenario leaves the release to the files.
+        if (target.filter(name -> name.is("kafka")).isPresent()
+                && variedBy.apply("target").isEmpty()) {
+            return of(own.without("target"), files, variedBy);
+        }
         ConfigurationMerge merge = new ConfigurationMerge(own, variedBy, files.read(target.map(YamlValue::text)));
         merge.cluster();
         merge.topics();
@@ -84,7 +93,7 @@ final class ConfigurationMerge {
 
     private void cluster() {
         Optional.ofNullable(imported.origins().get("target"))
-                .ifPresent(origin -> replaced.add(written("target") + " replaces the release at " + origin));
+                .ifPresent(origin -> differs("target", true, "the release at " + origin));
         ScenarioDocument full = base.inFull();
         for (String key : List.of("target", "brokers", "controllers", "defaults", "security", "jvm.heap-mb")) {
             full.at(key).ifPresent(value -> take(key, key, value));
@@ -132,9 +141,8 @@ final class ConfigurationMerge {
         for (String key : keys("properties")) {
             String name = ClusterSpec.name(key);
             compare("properties." + key, name, stated(base.cluster().properties(), name), KafkaDefinitions.BROKER);
-            kept.keySet()
-                    .removeIf(other -> ClusterSettings.replaces(key, other)
-                            || ClusterSettings.replaces(key, ClusterSpec.name(other)));
+            compareWithNodesThatLack("properties." + key, key);
+            kept.keySet().removeIf(other -> ClusterSettings.covers(key, other));
             unchecked.remove(name);
         }
         merged = merged.withAll("properties", kept);
@@ -210,6 +218,10 @@ final class ConfigurationMerge {
                     .toList();
             List<String> stated = stated(model.config(), setting);
             compare(path + ".config." + setting, setting, stated.isEmpty() ? ofNodes : stated, KafkaDefinitions.TOPIC);
+            if (stated.isEmpty()) {
+                InheritedSetting.namesOf(setting)
+                        .forEach(property -> compareWithNodesThatLack(path + ".config." + setting, property));
+            }
             unchecked.remove(setting);
         }
         merged = merged.withAll(path + ".config", notWritten(path + ".config", model.config()));
@@ -323,6 +335,35 @@ final class ConfigurationMerge {
         } else if (!has(path, byDefault.get())) {
             differs(path, true, "Kafka's default " + name + "=" + byDefault.get() + ", on which the files rely");
         }
+    }
+
+    /** A property that only some nodes state has Kafka's default on the others. */
+    private void compareWithNodesThatLack(String path, String name) {
+        if (!imported.deciding().contains(name)
+                || stated(base.cluster().properties(), name).isEmpty()) {
+            return;
+        }
+        ClusterSpec cluster = base.cluster().specOn(base.target());
+        KafkaDefinitions.BROKER
+                .defaultOf(name)
+                .filter(value -> !has(path, value))
+                .ifPresent(value -> cluster.topology().nodes().stream()
+                        .filter(node -> applies(node, name)
+                                && !cluster.propertiesOf(node).containsKey(name))
+                        .findFirst()
+                        .ifPresent(node -> differs(
+                                path, true, "Kafka's default " + name + "=" + value + ", which " + node + " has")));
+    }
+
+    /** With eligible leader replicas (KIP-966), the controller's minimum ISR replaces that of every broker. */
+    private boolean applies(Node node, String property) {
+        return switch (property) {
+            case TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG -> !node.isBroker();
+            case TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG ->
+                node.isBroker()
+                        || (base.target() instanceof ApacheKafka kafka && !new KafkaValues(kafka).isOlderThan("4.1"));
+            default -> node.isBroker();
+        };
     }
 
     private void compare(String path, String name, boolean deciding, List<String> stated) {

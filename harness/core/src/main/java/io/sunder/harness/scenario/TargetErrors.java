@@ -4,7 +4,6 @@ import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.broker.PropertyNames;
 import io.sunder.harness.broker.Target;
-import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.yaml.ParseErrors;
@@ -59,10 +58,7 @@ final class TargetErrors {
     /** Returns why a cluster cannot have these properties, if they are reserved or name an unknown node. */
     private static List<String> refusal(Target target, ClusterSettings cluster) {
         try {
-            ClusterSpec.of(target)
-                    .withBrokers(cluster.brokers())
-                    .withControllers(cluster.controllers())
-                    .withProperties(cluster.properties());
+            cluster.specOn(target);
             return List.of();
         } catch (IllegalArgumentException e) {
             return List.of(String.valueOf(e.getMessage()));

@@ -88,10 +88,7 @@ public record JvmSizing(Scenario scenario) {
     /** The time limit that follows from steps gives each of them far longer than it takes, unless it says so itself. */
     private Duration expectedTime() {
         Schedule schedule = scenario.schedule();
-        boolean endsWithSteps = schedule.hasSteps()
-                && scenario.nemesis().isEmpty()
-                && scenario.document().at("time-limit").isEmpty();
-        return !endsWithSteps
+        return !scenario.endsWithSteps() || scenario.nemesis().isPresent()
                 ? scenario.limits().time()
                 : schedule.entries().stream()
                         .flatMap(entry ->

@@ -142,10 +142,9 @@ public record RunSettings(
         properties.putAll(scenario.cluster().properties());
         MetadataLevel.of(scenario, target)
                 .ifPresent(level -> properties.put(QuorumSettings.METADATA_VERSION, level.toString()));
-        return ClusterSpec.of(target)
-                .withBrokers(scenario.cluster().brokers())
-                .withControllers(scenario.cluster().controllers())
+        return scenario.cluster()
                 .withProperties(properties)
+                .specOn(target)
                 .withSecurity(scenario.cluster().security())
                 .withReadyTimeout(readyTimeout)
                 .withJvmOptions(Stream.concat(new JvmSizing(scenario).nodeOptions().stream(), jvmOptions.stream())

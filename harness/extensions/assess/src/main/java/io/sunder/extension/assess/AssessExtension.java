@@ -47,10 +47,7 @@ public final class AssessExtension implements InitCommand.Importer, Configuratio
                     "the brokers' ephemeral storage, since a scenario keeps the disk of a broker that fails; use"
                             + " 'sunder assess', or persistent storage"));
         }
-        if (scenario.cluster().controllers() < Settings.SOUND_COUNT) {
-            notes.add(new Note(
-                    Note.Kind.ASSUMED, "no controller loses its disk; with fewer than three, no quorum would be left"));
-        }
+        notes.addAll(read.notesOnTheQuorum());
         // The cluster may assign the replicas of a single topic, unless its brokers differ in the minimum ISR.
         boolean placed = scenario.topics().size() > 1
                 || new Settings(scenario).ofNodes(Settings.MIN_ISR).size() > 1;

@@ -14,8 +14,10 @@ import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.scenario.UncheckedSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,14 +51,20 @@ final class SuiteBuilder {
                 ? sound(soundProperties)
                 : ConfigurationFiles.read(files, given.at("target").map(YamlValue::text));
         ClusterSettings cluster = read.scenario().cluster();
-        Map<String, String> properties = cluster.propertiesFor(
-                count(given, "brokers", cluster.brokers()), count(given, "controllers", cluster.controllers()), false);
+        Map<String, String> properties = new HashMap<>(cluster.propertiesFor(
+                count(given, "brokers", cluster.brokers()), count(given, "controllers", cluster.controllers()), false));
+        Set<String> ofOptions =
+                given.at("properties").map(YamlValue::map).orElse(Map.of()).keySet();
+        ofOptions.forEach(key -> properties.keySet().removeIf(other -> ClusterSettings.covers(key, other)));
+        List<String> names = ofOptions.stream().map(ClusterSpec::name).toList();
+        List<String> unchecked = read.scenario().limits().unchecked().patterns().stream()
+                .filter(name -> !names.contains(name))
+                .toList();
         configuration = read.with(
-                file -> options.apply(file.with("properties", properties)).inFull());
+                file -> options.apply(file.with("properties", properties).with(UncheckedSettings.KEY, unchecked))
+                        .inFull());
         for (String name : FailureScenario.replacedDefaults(configuration.scenario())) {
-            if (given.at("properties").stream()
-                    .flatMap(set -> set.map().keySet().stream())
-                    .anyMatch(key -> ClusterSpec.name(key).equals(name))) {
+            if (names.contains(name)) {
                 throw new UsageException("an option sets " + name + ", but each topic of the suite has a value of its"
                         + " own; change the topics in the files of --from");
             }
@@ -65,6 +73,7 @@ final class SuiteBuilder {
             notes.add("settings from "
                     + String.join(", ", files.stream().map(Path::toString).toList()));
             noteReplaced(read);
+            configuration.notesOnTheQuorum().forEach(this::note);
         }
         read.notes().forEach(this::note);
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.sunder.harness.broker.ApacheKafka;
+import io.sunder.harness.campaign.suite.Suite;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.plan.RequestComparison;
@@ -15,6 +17,7 @@ import io.sunder.harness.scenario.Matrix;
 import io.sunder.harness.scenario.MatrixAxis;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioDocument;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
@@ -25,6 +28,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +116,28 @@ class FromFilesTest {
                 .allMatch(reason -> reason.toString().contains("differ in"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            min.insync.replicas@2: 3 |
+            min.insync.replicas@2: 1 | brokers differ in min.insync
+            unclean.leader.election.enable@102: true | controllers differ in unclean
+            unclean.leader.election.enable@2: true, process.roles: 'broker,controller' | controllers differ in unclean
+            log.retention.ms@3: 1000, log.retention.ms: -1 | short log.retention.ms
+            log.retention.ms@3: -1, log.retention.ms: 1000 | short log.retention.ms
+            """)
+    void aWeakSettingOfOneNodeOfAScenarioCannotPass(String properties, @Nullable String reason) throws IOException {
+        write("mine.yaml", """
+                name: mine
+                controllers: 3
+                topics: [{name: orders, partitions: 1, replication-factor: 3}]
+                properties: {min.insync.replicas: 2, %s}
+                """.formatted(properties));
+
+        assertThat(obstacles(compile("from: mine.yaml")))
+                .hasSize(reason == null ? 0 : 1)
+                .allMatch(obstacle -> obstacle.toString().contains(String.valueOf(reason)));
+    }
+
     @Test
     void eachJobReadsTheFilesOnce() throws IOException {
         Overrides job = option();
@@ -142,6 +168,7 @@ class FromFilesTest {
                 "workload: {producer: {acks: all}}",
                 "workload: {producer-acks: [all]}",
                 "workload: {producer: {retries: 0}}",
+                "target: kafka:4.3.1",
                 "properties: {min.insync.replicas: 3}",
                 "properties: {min.insync.replicas@1: 3}",
                 "properties: {log.flush.interval.messages: 1}",
@@ -161,17 +188,51 @@ class FromFilesTest {
     @Test
     void otherKeysWinAndAreNamed() throws IOException {
         Scenario scenario = compile(FROM + """
-                target: kafka:3.9.1
                 properties: {replica.lag.time.max.ms: 5000, min.insync.replicas: 2, num.replica.fetchers: 2}
                 workload: {producer: {acks: 1}}
                 """);
 
         assertThat(scenario.cluster().properties()).containsEntry("replica.lag.time.max.ms", "5000");
         assertThat(scenario.takenFrom().orElseThrow().replaced())
-                .satisfiesExactly(
-                        target -> assertThat(target).contains("kafka:3.9.1", "kafka.yaml:6"),
-                        lag -> assertThat(lag).contains("=5000", "=20000", "kafka.yaml:7"));
+                .singleElement()
+                .asString()
+                .contains("=5000", "=20000", "kafka.yaml:7");
         assertThat(obstacles(scenario)).isEmpty();
+    }
+
+    @Test
+    void theFilesChooseTheReleaseUnlessAnOptionDoes() throws IOException {
+        write("kafka.yaml", CLUSTER.replace("4.4.0", "3.9.1"));
+        Scenario ofOption = option().target("--target", "kafka").parse("a", "target: kafka");
+
+        assertThat(compile(FROM + "target: kafka").target().expectedVersion()).contains("3.9.1");
+        assertThat(ofOption.target().expectedVersion()).contains(ApacheKafka.DEFAULT_VERSION);
+        assertThat(ofOption.takenFrom().orElseThrow().replaced())
+                .singleElement()
+                .asString()
+                .contains("kafka.yaml:6");
+        assertThat(obstacles(ofOption)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            4.1.0 | topics: [{name: orders, config: {min.insync.replicas: 2}}] | 1
+            4.1.0 | properties: {min.insync.replicas: 2}                       | 1
+            4.0.0 | properties: {min.insync.replicas: 2}                       | 0
+            4.1.0 | properties: {unclean.leader.election.enable: true}         | 0
+            """)
+    void aScenarioCanHideTheDefaultOfTheNodesThatDoNotStateASetting(String release, String keys, int hidden)
+            throws IOException {
+        write(
+                "broker.properties",
+                "process.roles=broker\nnode.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2");
+        write("controller.properties", "process.roles=controller\nnode.id=101\nunclean.leader.election.enable=true");
+        Scenario scenario = compile(
+                "from: [broker.properties, controller.properties]\ntarget: kafka:%s\n%s".formatted(release, keys));
+
+        assertThat(scenario.takenFrom().orElseThrow().untested())
+                .hasSize(hidden)
+                .allMatch(reason -> reason.contains("min.insync.replicas=1, which controller-101 has"));
     }
 
     @Test
@@ -209,6 +270,21 @@ class FromFilesTest {
 
         write("kafka.yaml", CLUSTER.replace("persistent-claim", "ephemeral"));
         assertThat(obstacles(compile(FROM))).singleElement().asString().contains("ephemeral");
+
+        write("kafka.yaml", CLUSTER.replace("[controller, broker]", "[broker]") + """
+                ---
+                apiVersion: kafka.strimzi.io/v1
+                kind: KafkaNodePool
+                metadata: {name: quorum}
+                spec: {replicas: 3, roles: [controller], storage: {type: ephemeral}}
+                """);
+        assertThat(obstacles(compile(FROM))).singleElement().asString().contains("controllers' ephemeral");
+        assertThat(Suite.named("standard")
+                        .scenarios(List.of(directory.resolve("kafka.yaml")), ScenarioDocument::compile)
+                        .untested())
+                .singleElement()
+                .asString()
+                .contains("controllers' ephemeral");
     }
 
     @Test

@@ -85,6 +85,19 @@ class SuitesTest {
     }
 
     @Test
+    void aVariedValueReachesTheNodesThatHaveTheirOwn() throws IOException {
+        String name = "replica.lag.time.max.ms";
+        String mine = "properties: {%s@1: 30000}\nunchecked-settings: [%s]".formatted(name, name);
+        List<Scenario> all = scenarios(work("standard", mine, "properties." + name + "=5000"));
+
+        assertThat(all)
+                .allSatisfy(scenario -> assertThat(scenario.cluster().properties())
+                        .containsEntry(name, "5000")
+                        .doesNotContainKey(name + "@1"));
+        assertThat(all.getFirst().limits().unchecked().covers(name)).isFalse();
+    }
+
+    @Test
     void whatTheFilesLeaveUntestedAndAFailureThatWouldTakeHoursKeepTheJobFromPassing() throws IOException {
         assertThat(work("standard", "properties: {log.retention.ms: 1000}").untested())
                 .singleElement()

@@ -60,6 +60,21 @@ public record Configuration(
         return properties.contains(property);
     }
 
+    /** Returns the weaknesses of the controllers, which neither a suite nor a user's scenario aims at. */
+    public List<Note> notesOnTheQuorum() {
+        if (has(Property.EPHEMERAL_CONTROLLERS)) {
+            return List.of(new Note(
+                    Note.Kind.UNTESTED,
+                    "the controllers' ephemeral storage, with which a restart of most of them loses all topics; give"
+                            + " them persistent storage"));
+        }
+        return scenario.cluster().controllers() < 3
+                ? List.of(new Note(
+                        Note.Kind.ASSUMED,
+                        "no controller loses its disk; with fewer than three, no quorum would be left"))
+                : List.of();
+    }
+
     /** Returns a copy with an edit of its scenario, in which every value is written out. */
     public Configuration with(UnaryOperator<ScenarioDocument> edit) {
         Scenario changed = edit.apply(scenario.inFull()).compile();

@@ -1,6 +1,7 @@
 package io.sunder.extension.assess.input;
 
 import io.sunder.extension.assess.input.DeclaredCluster.Node;
+import io.sunder.harness.broker.Node.Role;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.error.ScenarioException;
@@ -146,16 +147,40 @@ public final class ConfigurationFiles {
                     "faults, require, contract, expect, limits on followers",
                     "the scenario gives only the configuration");
         }
-        Map<String, DeclaredSetting> ofNodes = declared(scenario.cluster().properties(), file);
-        scenario.topics().forEach(topic -> ShortRetention.note(declared(topic.config(), file), ofNodes, notes));
+        WeakSettings weakSettings = new WeakSettings(nodesOf(scenario, file), notes);
+        weakSettings.noteUnequalNodes(scenario.topics());
+        weakSettings.noteShortRetention(scenario.topics().stream()
+                .map(topic -> declared(topic.config(), file))
+                .toList());
+        Map<String, String> origins = document.at("target")
+                .filter(release -> target.isPresent() && !release.is("kafka") && !release.is(target.get()))
+                .map(_ -> Map.of("target", file.toString()))
+                .orElse(Map.of());
         return new Configuration(
-                scenario, zonesOf(scenario, notes), Set.of(), Optional.empty(), Map.of(), List.of(), notes.list());
+                scenario, zonesOf(scenario, notes), Set.of(), Optional.empty(), origins, List.of(), notes.list());
+    }
+
+    private static List<Node> nodesOf(Scenario scenario, Path file) {
+        ClusterSpec cluster;
+        try {
+            cluster = scenario.cluster().specOn(scenario.target());
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException(file.toString(), String.valueOf(e.getMessage()));
+        }
+        return cluster.topology().hosts().stream()
+                .map(host -> new Node(
+                        host.isBroker(),
+                        cluster.topology().inSameProcess(host).stream()
+                                .anyMatch(node -> node.role() == Role.CONTROLLER),
+                        false,
+                        Zones.UNKNOWN,
+                        declared(cluster.propertiesOf(host), file)))
+                .toList();
     }
 
     private static Map<String, DeclaredSetting> declared(Map<String, String> values, Path file) {
         Map<String, DeclaredSetting> settings = new HashMap<>();
-        values.forEach(
-                (key, value) -> settings.put(ClusterSpec.name(key), new DeclaredSetting(value, file.toString())));
+        values.forEach((name, value) -> settings.put(name, new DeclaredSetting(value, file.toString())));
         return settings;
     }
 

@@ -16,20 +16,16 @@ import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.scenario.UncheckedSettings;
 import io.sunder.workloads.client.ClientDefaults;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Scales a {@link DeclaredCluster} down to a scenario that has the same failure modes. Not thread-safe. */
@@ -41,8 +37,6 @@ final class DeploymentScenario {
             workload: {name: group, producers: 1, consumers: 1, end-offset-readers: 0, stay: 0s}
             """;
 
-    private static final int MAX_BROKERS = 6;
-    private static final int MAX_CONTROLLERS = 5;
     private static final int SENDS_PER_SECOND_AND_TOPIC = 50;
 
     /** Topics that agree in these settings and in their replication factor survive the same failures. */
@@ -56,6 +50,7 @@ final class DeploymentScenario {
     private final List<TopicSpec> otherTopics = new ArrayList<>();
     private final List<Node> brokers;
     private final List<Node> controllers;
+    private final WeakSettings weakSettings;
 
     /** {@code source} names the files in an error that has no line. */
     DeploymentScenario(DeclaredCluster deployment, ClusterSize size, String source) {
@@ -74,6 +69,7 @@ final class DeploymentScenario {
                 .sorted(Comparator.comparing(node -> !node.controller()))
                 .toList();
         this.controllers = nodes.stream().filter(Node::controller).toList();
+        this.weakSettings = new WeakSettings(nodes, notes);
     }
 
     Configuration configuration(Optional<String> target) {
@@ -91,27 +87,31 @@ final class DeploymentScenario {
         Set<Property> facts = storage();
         facts.addAll(clients(producer, consumer));
         List<TopicSpec> topics = topics();
-        List<Node> testedControllers = testedControllers();
+        List<Node> testedControllers = TestedNodes.controllers(controllers, notes);
         boolean combined = controllers.stream().allMatch(Node::broker);
         if (!combined && controllers.stream().anyMatch(Node::broker)) {
             notes.assumed("all controllers have processes of their own, since only some share one with a broker");
         }
-        List<Node> testedBrokers = testedBrokers(topics, combined ? testedControllers : List.of());
+        List<Node> testedBrokers =
+                TestedNodes.brokers(brokers, combined ? testedControllers : List.of(), topics, this::values, notes);
         Map<Integer, Node> nodes = byId(testedBrokers, combined ? List.of() : testedControllers);
         Map<String, String> properties = properties(nodes, testedBrokers.size(), facts.contains(Property.TRANSACTIONS));
         if (combined) {
             properties.put("process.roles", "broker,controller");
         }
-        noteUntested(
+        weakSettings.noteWeakerThanTested(
+                deployment.mentions,
                 Stream.concat(Stream.of(producer, consumer), autoCommitting.stream())
                         .toList(),
                 topics);
-        noteUnequal(Risk.MIN_ISR, topics, brokers, "brokers");
-        noteUnequal(Risk.MIN_ISR, topics, combined ? List.of() : controllers, "controllers");
-        noteUnequal(Risk.UNCLEAN_ELECTION, topics, controllers, "controllers");
-        noteShortRetention();
+        weakSettings.noteUnequalNodes(topics);
+        weakSettings.noteShortRetention(
+                declaredTopics().isEmpty()
+                        ? List.of(Map.of())
+                        : declaredTopics().stream().map(Topic::config).toList());
         deployment.versions.stream()
-                .filter(version -> target.isPresent() && !target.get().equals("kafka:" + version.value()))
+                .filter(version ->
+                        target.isPresent() && !(target.get() + ".").startsWith("kafka:" + version.value() + "."))
                 .forEach(version -> origins.putIfAbsent("target", version.origin()));
         ScenarioDocument file = ScenarioDocument.parse("configuration", EMPTY)
                 .withTarget(target.orElseGet(() -> Releases.target(deployment.versions, notes)))
@@ -192,69 +192,10 @@ final class DeploymentScenario {
         return producer.settings().isEmpty() ? Set.of(Property.DEFAULT_CLIENT) : Set.of();
     }
 
-    /** Notes each mention of a setting whose value is weaker than that of every tested client and topic. */
-    private void noteUntested(List<DeclaredClient> clients, List<TopicSpec> topics) {
-        deployment.mentions.forEach((risk, values) -> {
-            long tested = risk.isOfTopics()
-                    ? topics.stream()
-                            .mapToLong(topic -> weakness(risk, topic))
-                            .max()
-                            .orElse(0)
-                    : clients.stream()
-                            .mapToLong(client -> client.weakness(risk))
-                            .max()
-                            .orElse(0);
-            for (DeclaredSetting value : values) {
-                long weakness = risk.weakness(value.value());
-                String remedy = risk.isOfTopics()
-                        ? "declare such a topic in a KafkaTopic, and add that file"
-                        : "assess that client without the others";
-                if (weakness > tested) {
-                    notes.untested(risk.setting + " at " + value.origin() + " was not tested; "
-                            + (weakness == Risk.UNKNOWN ? "write one of Kafka's values there" : remedy));
-                }
-            }
-        });
-    }
-
-    private void noteShortRetention() {
-        List<Map<String, DeclaredSetting>> configs = declaredTopics().isEmpty()
-                ? List.of(Map.of())
-                : declaredTopics().stream().map(Topic::config).toList();
-        brokers.stream()
-                .map(Node::settings)
-                .distinct()
-                .forEach(broker -> configs.forEach(topic -> ShortRetention.note(topic, broker, notes)));
-    }
-
     private List<Topic> declaredTopics() {
         return deployment.topics.stream()
                 .filter(topic -> !topic.name().value().startsWith("__"))
                 .toList();
-    }
-
-    /** If the nodes differ in the default for a topic, the safest of them may be in effect. */
-    private long weakness(Risk risk, TopicSpec topic) {
-        if (risk == Risk.REPLICATION) {
-            return risk.weakness(Integer.toString(topic.replicationFactor()));
-        }
-        return weaknesses(risk, topic, deployment.nodes).min().orElse(0);
-    }
-
-    private static LongStream weaknesses(Risk risk, TopicSpec topic, List<Node> nodes) {
-        String ofKafka = KafkaDefinitions.BROKER.defaultOf(risk.setting).orElseThrow();
-        return nodes.stream()
-                .map(node -> node.find(risk.setting).map(DeclaredSetting::value).orElse(ofKafka))
-                .mapToLong(ofNode -> risk.weakness(topic.config().getOrDefault(risk.setting, ofNode)));
-    }
-
-    /** The value of the node that leads counts, and a run does not choose the weakest one to lead. */
-    private void noteUnequal(Risk risk, List<TopicSpec> topics, List<Node> nodes, String role) {
-        if (topics.stream()
-                .anyMatch(topic -> weaknesses(risk, topic, nodes).distinct().count() > 1)) {
-            notes.untested("the " + role + " differ in " + risk.setting
-                    + ", and the weakest need not lead in a run; give all the same value");
-        }
     }
 
     /** Numbers the nodes as a scenario does. */
@@ -346,8 +287,9 @@ final class DeploymentScenario {
                         .anyMatch(
                                 node -> node.find(risk == Risk.REPLICATION ? TopicSpec.DEFAULT_REPLICAS : risk.setting)
                                         .isPresent()))
-                .anyMatch(
-                        risk -> declared.stream().allMatch(topic -> weakness(risk, topic) < weakness(risk, automatic)));
+                .anyMatch(risk -> declared.stream()
+                        .allMatch(
+                                topic -> weakSettings.weakness(risk, topic) < weakSettings.weakness(risk, automatic)));
         if (weaker) {
             notes.assumed("'auto-created' stands for the topics that no file declares; auto.create.topics.enable=false"
                     + " prevents those");
@@ -395,77 +337,6 @@ final class DeploymentScenario {
         return values.stream().anyMatch(Optional::isPresent)
                 ? values.stream().map(value -> value.orElse(1)).reduce(Math::min)
                 : Optional.empty();
-    }
-
-    /**
-     * Returns the fewest controllers, but at least five, with which each zone's failure has its effect on the quorum.
-     */
-    private List<Node> testedControllers() {
-        Map<String, Long> all = countByZone(controllers);
-        List<Node> chosen = new ArrayList<>();
-        List<Node> others = new ArrayList<>(controllers);
-        while (!others.isEmpty()
-                && (chosen.size() < MAX_CONTROLLERS || !holdsQuorum(chosen).equals(holdsQuorum(controllers)))) {
-            Map<String, Long> taken = countByZone(chosen);
-            ToDoubleFunction<Node> share =
-                    node -> (double) taken.getOrDefault(node.zone(), 0L) / all.getOrDefault(node.zone(), 1L);
-            move(
-                    others,
-                    chosen,
-                    Comparator.comparingDouble(share).thenComparingLong(node -> -all.getOrDefault(node.zone(), 0L)));
-        }
-        if (others.isEmpty()) {
-            return controllers;
-        }
-        notes.scaled(chosen.size() + " of " + controllers.size() + " controllers");
-        return chosen;
-    }
-
-    /** Returns for each zone of some voters whether the others are no majority. */
-    private static Map<String, Boolean> holdsQuorum(List<Node> voters) {
-        Map<String, Boolean> holds = new HashMap<>();
-        countByZone(voters).forEach((zone, count) -> holds.put(zone, 2 * count >= voters.size()));
-        return holds;
-    }
-
-    private static Map<String, Long> countByZone(List<Node> nodes) {
-        return nodes.stream().collect(Collectors.groupingBy(Node::zone, Collectors.counting()));
-    }
-
-    private static void move(List<Node> from, List<Node> to, Comparator<Node> preference) {
-        Node next = from.stream().min(preference).orElseThrow();
-        from.remove(next);
-        to.add(next);
-    }
-
-    /** Begins with the tested combined nodes, and then prefers the brokers whose zone or settings are still rare. */
-    private List<Node> testedBrokers(List<TopicSpec> topics, List<Node> combined) {
-        List<Node> chosen = new ArrayList<>(combined);
-        List<Node> others = new ArrayList<>(brokers);
-        combined.forEach(others::remove);
-        Set<String> missingZones = new HashSet<>(countByZone(brokers).keySet());
-        missingZones.removeAll(countByZone(combined).keySet());
-        int limit = topics.stream()
-                .mapToInt(TopicSpec::replicationFactor)
-                .reduce(
-                        Math.max(MAX_BROKERS, combined.size() + Math.min(missingZones.size(), ClusterSize.MAX_ZONES)),
-                        Math::max);
-        if (brokers.size() <= limit) {
-            chosen.addAll(others);
-            return chosen;
-        }
-        notes.scaled(limit + " of " + brokers.size() + " brokers");
-        while (chosen.size() < limit) {
-            Map<String, Long> taken = countByZone(chosen);
-            List<Map<String, String>> settings =
-                    chosen.stream().map(this::values).toList();
-            move(
-                    others,
-                    chosen,
-                    Comparator.<Node, Long>comparing(node -> taken.getOrDefault(node.zone(), 0L))
-                            .thenComparingInt(node -> Collections.frequency(settings, values(node))));
-        }
-        return chosen;
     }
 
     private Map<String, String> values(Node node) {
