@@ -8,14 +8,11 @@ variables:
 
 sunder-hunt:
   variables:
-    # You can also set SUNDER_BUDGET and SUNDER_ARGUMENTS.
+    # You can also set SUNDER_BUDGET, SUNDER_BASELINE and SUNDER_ARGUMENTS.
     # A release, such as kafka:4.3.1. For your own build, unpack it in before_script, write kafka-home:DIR, and set
     # SUNDER_REFERENCE to the release on which it is based.
     SUNDER_TARGET: kafka
     SUNDER_RUNTIME: simulation
-    # This accepts the frequent bugs of Kafka's releases, some of which lose records. To use your own
-    # sunder-baseline.yaml instead, delete the line, and write "include: kafka" in that file.
-    SUNDER_BASELINE: kafka
   image:
     name: $SUNDER_JOB_IMAGE
     entrypoint: [""]
@@ -33,6 +30,8 @@ sunder-hunt:
     # GitLab caches only paths inside the project directory.
     - export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
     - export SUNDER_JAVA_OPTIONS="${SUNDER_JAVA_OPTIONS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
+    # Without a baseline of your own, this accepts the frequent bugs of Kafka's releases, some of which lose records.
+    - test -e sunder-baseline.yaml || export SUNDER_BASELINE="${SUNDER_BASELINE:-kafka}"
     - |
       code=0
       "$SUNDER_FOLDER/docs/ci/nightly" hunt ${SUNDER_ARGUMENTS:-} || code=$?
