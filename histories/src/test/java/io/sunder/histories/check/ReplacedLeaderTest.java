@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Broker 1 is cut off from the controller with the ISR 1,3, and broker 2 is elected at 10 s with one record. */
 class ReplacedLeaderTest {
@@ -52,6 +54,20 @@ class ReplacedLeaderTest {
     void theSmallestIsrIsThatOfTheLeaderThatAcknowledged() throws IOException {
         assertThat(HistoryCheck.check(history(true)).guarantees().settings().smallestIsr())
                 .contains(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'[3]', 3", "'[2]', 1"})
+    void aRecordThatSurvivesMayBeOfTheOldLeaderUntilTheNewOneKnows(String knownTo, int isr) throws IOException {
+        state(0, "1,'epoch':0,'isr':[1,2,3]", "[1,2,3]");
+        state(1, "2,'epoch':1,'isr':[2]", knownTo);
+        send(2, 2, 0, 100);
+        state(3, "2,'epoch':1,'isr':[1,2,3]", "[1,2,3]");
+        poll(4, "[0,100]");
+        events.addFirst(HEADER);
+        Verdict verdict = HistoryCheck.check(Files.write(directory.resolve("history.jsonl"), events));
+
+        assertThat(verdict.guarantees().settings().smallestIsr()).contains(isr);
     }
 
     @Test

@@ -35,7 +35,8 @@ public final class UsedSettings {
     /**
      * An ISR as its leader knew it. A leader that is cut off from the controller keeps using an outdated one.
      *
-     * @param replacedEvent index of the event that reported a successor whose log prevailed
+     * @param replacedEvent index of the event by which a successor whose log prevailed had learned of its election.
+     *     Until then, that one may still copy the leader's records
      * @param usedUntilEvent index of the event by which the leader had reported a later state, or stepped down
      */
     private record UsedIsr(int leader, int size, long replacedEvent, long usedUntilEvent) {}
@@ -90,7 +91,8 @@ public final class UsedSettings {
                 || (later.size() == 2
                         && later.get(1).to() == leader
                         && later.get(1).unclean());
-        long replacedEvent = prevailed ? EventIndex.NEVER : later.get(0).observedEvent();
+        long replacedEvent =
+                prevailed ? EventIndex.NEVER : timeline.reportedBy(later.get(0).to(), later.get(0));
         return new UsedIsr(leader, phase.state().isr().size(), replacedEvent, usedUntilEvent);
     }
 
