@@ -3,6 +3,7 @@ package io.sunder.harness.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sunder.harness.cluster.incident.BrokerLogFiles;
 import io.sunder.harness.cluster.incident.BrokerLogs;
 import io.sunder.harness.cluster.incident.LogFinding;
 import io.sunder.harness.cluster.incident.LoggedLeaders.LoggedState;
@@ -99,7 +100,7 @@ class BrokerLogsTest {
         BrokerLogs plain = read(file("plain.log", DEPOSED));
         for (SavedForm form : SavedForm.all("a broker's log").subList(0, 30)) {
             Path saved = Files.write(folder.resolve("saved.log"), form.bytes(DEPOSED));
-            assertThat(BrokerLogs.isLog(HistorySource.of(saved))).isTrue();
+            assertThat(BrokerLogFiles.isLog(HistorySource.of(saved))).isTrue();
             assertThat(read(saved).lines()).as("%s", form).isEqualTo(plain.lines());
         }
     }
@@ -284,7 +285,7 @@ class BrokerLogsTest {
         String line =
                 layout.replace('\'', '"').formatted("[UnifiedLog partition=stock-0, dir=/d] Truncating to offset 7");
 
-        assertThat(BrokerLogs.isLog(HistorySource.of(file("a.log", line)))).isTrue();
+        assertThat(BrokerLogFiles.isLog(HistorySource.of(file("a.log", line)))).isTrue();
         assertThat(removals("{\"broken\n" + line))
                 .singleElement()
                 .asString()
@@ -295,7 +296,7 @@ class BrokerLogsTest {
     void aHistoryIsNoLog() throws IOException {
         String row =
                 "{\"index\":0,\"time\":5,\"process\":1,\"type\":\"fail\",\"error\":\"at 2025-10-16 11:00:09 the disk failed\"}";
-        assertThat(BrokerLogs.isLog(HistorySource.of(file("a.jsonl", row)))).isFalse();
+        assertThat(BrokerLogFiles.isLog(HistorySource.of(file("a.jsonl", row)))).isFalse();
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.sunder.harness.cli.history.InputFiles.InputFile;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.StandardOutput;
+import io.sunder.harness.cluster.incident.BrokerLogFiles;
 import io.sunder.harness.cluster.incident.BrokerLogs;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
@@ -83,7 +84,7 @@ public final class ReportCommand implements Callable<Integer> {
                     files.stream().map(file -> file.input().copied()).toList();
             // After the first argument, the reader of brokers' logs reports a file of no known kind.
             boolean first = evidence.isEmpty() && logs.isEmpty();
-            if (!first || unknown.stream().allMatch(file -> BrokerLogs.isLog(file.inFile()))) {
+            if (!first || unknown.stream().allMatch(file -> BrokerLogFiles.isLog(file.inFile()))) {
                 logs.addAll(unknown);
             } else {
                 unknown.forEach(file -> evidence.add(new InputFile(FileKind.UNKNOWN, file, Optional.empty())));

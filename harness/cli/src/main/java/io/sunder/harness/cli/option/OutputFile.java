@@ -1,6 +1,6 @@
 package io.sunder.harness.cli.option;
 
-import io.sunder.harness.cluster.incident.BrokerLogs;
+import io.sunder.harness.cluster.incident.BrokerLogFiles;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.files.Ownership;
 import io.sunder.histories.convert.FileKind;
@@ -70,7 +70,7 @@ public final class OutputFile {
         if (Files.isRegularFile(file) && file.toFile().length() > 0) {
             FileKind kind = FileKind.of(() -> HistorySource.of(file));
             boolean isEvidence = kind == FileKind.UNKNOWN
-                    ? LOG_NAME.matcher(file.toString()).matches() || BrokerLogs.isLog(HistorySource.of(file))
+                    ? LOG_NAME.matcher(file.toString()).matches() || BrokerLogFiles.isLog(HistorySource.of(file))
                     : !written.contains(kind);
             if (isEvidence) {
                 throw new UsageException(file + " has a log, a history or an archive, which the output would replace;"

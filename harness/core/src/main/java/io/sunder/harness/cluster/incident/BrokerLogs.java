@@ -6,7 +6,6 @@ import io.sunder.harness.cluster.evidence.ServerLogs.LogLine;
 import io.sunder.harness.cluster.incident.LogFinding.Kind;
 import io.sunder.harness.cluster.incident.LoggedLeaders.LoggedState;
 import io.sunder.harness.io.LinePattern;
-import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Truncated;
 import io.sunder.histories.history.read.HistorySource;
@@ -29,10 +28,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +44,6 @@ public final class BrokerLogs {
     /** The parser expects a line that begins with a timestamp, but does not read it. */
     private static final String STAMP = "[0] ";
 
-    private static final int DETECTION_LINES = 1_000;
-
     /** A warning before a truncation. The groups are the partition, the offset and the high watermark. */
     private static final LinePattern BELOW_HIGH_WATERMARK =
             new LinePattern("Truncating (\\S+) to offset (\\d{1,18}) \\Qbelow high watermark\\E (\\d{1,18})");
@@ -58,17 +52,9 @@ public final class BrokerLogs {
     private static final LinePattern SHRINKING_ISR =
             new LinePattern("\\[Partition (\\S+) broker=\\d+] \\QShrinking ISR\\E [^(]*\\(highWatermark: (\\d{1,18})");
 
-    private static final LinePattern ELECTION_OR_TRUNCATION =
-            new LinePattern("\\Qstarts at leader epoch\\E \\d|[Tt]\\Qruncating\\E (?:\\S+ )?to offset \\d");
-
     /** Log recovery cuts a segment before its first damaged batch. The groups are the partition and the offset. */
     private static final LinePattern DAMAGED_SEGMENT = new LinePattern(
             "LogLoader partition=([\\w.-]+), [^]]*] \\QCorruption found in segment\\E \\d+[^,]*, truncating to offset (\\d{1,18})");
-
-    /** The start of a line of a history, in JSON or EDN. */
-    private static final Pattern HISTORY_ROW = Pattern.compile("[\\s\\[(]*(?:#\\S+ ?)?\\{");
-
-    private static final Pattern ZEROS_BEFORE_TEXT = Pattern.compile("\\x00++[^\\x00]++");
 
     private static final LinePattern NODE_IN_LINE = new LinePattern(
             "\\[(?:\\w++\\Q id=\\E|\\w++ (?:\\S++ )?\\Qbroker=\\E|ReplicaFetcher \\QreplicaId=\\E)(\\d{1,9})[],]");
@@ -107,12 +93,12 @@ public final class BrokerLogs {
     public static BrokerLogs read(List<HistorySource> files, Optional<Instant> historyStart, ZoneId zone) {
         BrokerLogs logs = new BrokerLogs(
                 historyStart.or(() -> files.stream()
-                        .flatMap(file -> scan(file, zone, ignored -> {}, Stream::findFirst).stream())
+                        .flatMap(file -> BrokerLogFiles.scan(file, zone, ignored -> {}, Stream::findFirst).stream())
                         .map(TimedLine::time)
                         .min(Comparator.naturalOrder())),
                 zone);
         files.forEach(logs::add);
-        if (logs.start.isEmpty() && !files.isEmpty() && startsWithLogText(files.get(0))) {
+        if (logs.start.isEmpty() && !files.isEmpty() && BrokerLogFiles.startsWithLogText(files.get(0))) {
             throw files.get(0)
                     .error(
                             0,
@@ -131,65 +117,9 @@ public final class BrokerLogs {
         return logs;
     }
 
-    /** Returns whether a file is a log and not a history: it starts with lines of a log, or with none of a history. */
-    public static boolean isLog(HistorySource file) {
-        return startsWithLogText(file)
-                || firstLines(file)
-                        .filter(lines -> lines.stream()
-                                .noneMatch(line -> HISTORY_ROW.matcher(line).lookingAt()))
-                        .isPresent();
-    }
-
-    private static boolean startsWithLogText(HistorySource file) {
-        return firstLines(file).orElse(List.of()).stream()
-                .anyMatch(line -> TimedLine.parse(line, ZoneOffset.UTC).isPresent()
-                        || TimedLine.hasLevel(line)
-                        || ELECTION_OR_TRUNCATION.isIn(line));
-    }
-
-    private static Optional<List<String>> firstLines(HistorySource file) {
-        try (TextLines in = TextLines.ofServers(file)) {
-            return Optional.of(texts(in).limit(DETECTION_LINES).toList());
-        } catch (HistoryException e) {
-            return Optional.empty(); // reading it as a history reports the error
-        }
-    }
-
-    private static Stream<String> texts(TextLines in) {
-        return Stream.generate(in::next).takeWhile(found -> found).map(_ -> in.text());
-    }
-
-    /** {@code damage} gets a clause for each reason why a part of the file was not read. */
-    private static <T> T scan(
-            HistorySource file, ZoneId zone, Consumer<String> damage, Function<Stream<TimedLine>, T> action) {
-        try (TextLines in = TextLines.ofServers(file)) {
-            TimedLine.Parser parser = new TimedLine.Parser(zone);
-            T result = action.apply(texts(in).flatMap(line -> {
-                // A rotation with copytruncate leaves zeros before all text, and nothing is missing then.
-                if (in.isCut()
-                        || (line.indexOf(0) >= 0
-                                && (in.number() > 1
-                                        || !ZEROS_BEFORE_TEXT.matcher(line).matches()))) {
-                    damage.accept(file.where() + " has zero bytes in place of text, or a line of more than 1 MiB");
-                }
-                Optional<TimedLine> parsed = parser.next(line);
-                if (parsed.isEmpty() && TimedLine.isDamaged(line)) {
-                    damage.accept(file.where() + " has JSON lines that cannot be read");
-                } else if (parsed.isEmpty() && (ELECTION_OR_TRUNCATION.isIn(line) || LoggedFailures.isFailure(line))) {
-                    damage.accept(
-                            file.where()
-                                    + " has elections, truncations or failures without a timestamp such as 2025-10-16 09:30:00");
-                }
-                return parsed.stream();
-            }));
-            in.truncation().ifPresent(why -> damage.accept(file.where() + " is incomplete: " + why));
-            return result;
-        }
-    }
-
     private void add(HistorySource file) {
         Map<String, Integer> firstNodes = firstNodes(file);
-        if (!scan(file, zone, damage::add, all -> add(file, all, firstNodes))) {
+        if (!BrokerLogFiles.scan(file, zone, damage::add, all -> add(file, all, firstNodes))) {
             skippedFiles.add(file.where());
         }
     }
@@ -199,7 +129,7 @@ public final class BrokerLogs {
         Map<String, Integer> bySource = new HashMap<>();
         TimedLine.Parser parser = new TimedLine.Parser(zone);
         try (TextLines in = TextLines.ofServers(file)) {
-            texts(in)
+            BrokerLogFiles.texts(in)
                     .filter(text -> !bySource.containsKey(TimedLine.source(text)))
                     .forEach(text -> parser.next(text)
                             .ifPresent(line -> node(NODE_IN_LINE, line.text())
@@ -230,7 +160,7 @@ public final class BrokerLogs {
             int node = nodes.computeIfAbsent(
                     line.source(),
                     source -> node(NODE_IN_PATH, source + file.where()).orElse(-1));
-            if (node < 0 && !firstNodes.isEmpty() && !ELECTION_OR_TRUNCATION.isIn(line.text())) {
+            if (node < 0 && !firstNodes.isEmpty() && !BrokerLogFiles.ELECTION_OR_TRUNCATION.isIn(line.text())) {
                 continue; // another service of the same Compose project
             }
             anonymous |= node < 0;

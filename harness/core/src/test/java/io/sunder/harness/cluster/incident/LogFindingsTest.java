@@ -379,7 +379,7 @@ class LogFindingsTest {
         logs.put(1, line);
 
         assertThatThrownBy(this::read).hasMessageContaining("has no timestamp");
-        assertThat(BrokerLogs.isLog(HistorySource.of(folder.resolve("broker-1.log"))))
+        assertThat(BrokerLogFiles.isLog(HistorySource.of(folder.resolve("broker-1.log"))))
                 .isTrue();
     }
 }
