@@ -8,6 +8,8 @@ import io.sunder.harness.diagnosis.Clues;
 import io.sunder.harness.diagnosis.Signatures;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
+import io.sunder.harness.report.ReportFindings.ExtentView;
+import io.sunder.harness.report.ReportFindings.FindingsView;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Contract;
@@ -104,7 +106,7 @@ public final class RunReport {
         this.clues = Clues.of(verdict, index, checked.trace(), run);
         this.simulation =
                 run.flatMap(directory -> SimulationSummary.of(directory, verdict.outcome() == Outcome.INVALID));
-        findings = bySeverity(verdict);
+        findings = ReportFindings.bySeverity(verdict);
         faults = ReportFault.all(index);
         Set<String> all = partitions(verdict, index, logs);
         partitions = shown(all);
@@ -117,17 +119,11 @@ public final class RunReport {
         hidden(all).ifPresent(omissions::add);
     }
 
-    private static List<Findings> bySeverity(Verdict verdict) {
-        return verdict.findings().stream()
-                .sorted(Comparator.comparing(Findings::anomalyClass).reversed())
-                .toList();
-    }
-
     /** Returns all partitions: that of the cause, those with findings, and the others in the order of their numbers. */
     static Set<String> partitions(Verdict verdict, HistoryIndex index, BrokerLogs logs) {
         Set<String> all = new LinkedHashSet<>();
         verdict.cause().ifPresent(cause -> all.add(cause.example().partition()));
-        all.addAll(bySeverity(verdict).stream()
+        all.addAll(ReportFindings.bySeverity(verdict).stream()
                 .filter(found -> !found.kind().concernsProcess())
                 .flatMap(found -> found.extents().stream())
                 .map(Extent::partition)
@@ -227,7 +223,7 @@ public final class RunReport {
                 .map(topic -> Map.of(
                         "topic", topic.getKey(), "fields", topic.getValue().describe()));
         var headlineExtent = verdict.leading().stream()
-                .flatMap(found -> extents(verdict, found).stream())
+                .flatMap(found -> ReportFindings.extents(verdict, found).stream())
                 .limit(1);
         var operations = verdict.operations().entrySet().stream()
                 .map(entry -> Map.of("f", entry.getKey(), "counts", entry.getValue()));
@@ -302,7 +298,7 @@ public final class RunReport {
                         "found",
                         found,
                         "extents",
-                        extents(verdict, found),
+                        ReportFindings.extents(verdict, found),
                         "open",
                         found.anomalyClass() != AnomalyClass.NOTE));
         return Map.of(
@@ -316,58 +312,8 @@ public final class RunReport {
                 evidence.toList());
     }
 
-    /**
-     * An {@link Extent} for run.html and run.js. Times are in milliseconds; offsets are -1 if there are none.
-     *
-     * @param at when the findings happened
-     * @param from with {@code to}, when the affected records were written or first observed
-     */
-    record ExtentView(
-            String key,
-            String headline,
-            String when,
-            double at,
-            double from,
-            double to,
-            long first,
-            long last,
-            long count,
-            List<?> causes) {}
-
-    private static List<ExtentView> extents(Verdict verdict, Findings found) {
-        List<ExtentView> views = new ArrayList<>();
-        for (Extent extent : found.extents()) {
-            var ranges = extent.offsets();
-            views.add(new ExtentView(
-                    extent.partition(),
-                    verdict.describe(found, extent),
-                    extent.describeTimes(found.kind()),
-                    ms(extent.happenedNanos(found.kind())),
-                    ms(extent.fromNanos()),
-                    ms(extent.toNanos()),
-                    ranges.isEmpty() ? -1 : ranges.get(0).first(),
-                    ranges.isEmpty() ? -1 : ranges.getLast().last(),
-                    extent.count(),
-                    extent.causes().stream()
-                            .map(cause -> Map.of("at", ms(cause.timeNanos()), "text", cause.text()))
-                            .toList()));
-        }
-        return views;
-    }
-
-    /** The findings of one kind for run.js. */
-    record FindingsView(String kind, String grade, boolean loss, List<ExtentView> extents) {
-        FindingsView(Verdict verdict, Findings found) {
-            this(
-                    found.kind().json(),
-                    found.anomalyClass().json(),
-                    found.kind().isLoss(),
-                    RunReport.extents(verdict, found));
-        }
-    }
-
     private Stream<ExtentView> allExtents() {
-        return findings.stream().flatMap(found -> extents(verdict, found).stream());
+        return findings.stream().flatMap(found -> ReportFindings.extents(verdict, found).stream());
     }
 
     private List<ReplicaTable> tables() throws IOException {
