@@ -16,11 +16,11 @@ final class BrokerLogsReport {
     private BrokerLogsReport() {}
 
     static String of(BrokerLogs logs) throws IOException {
-        List<String> partitions = RunReport.shown(logs.partitions());
+        List<String> partitions = ReportPartitions.shown(logs.partitions());
         PartitionLanes lanes = new PartitionLanes(new ReplicaTimeline(), partitions, logs, 0, 0);
         List<String> omissions = new ArrayList<>();
         logs.notes().forEach(note -> omissions.add(note + "."));
-        RunReport.hidden(logs.partitions()).ifPresent(omissions::add);
+        ReportPartitions.hidden(logs.partitions()).ifPresent(omissions::add);
 
         List<Map<String, Object>> drawn = new ArrayList<>();
         List<ReplicaTable> tables = new ArrayList<>();

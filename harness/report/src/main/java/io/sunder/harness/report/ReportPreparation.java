@@ -21,7 +21,7 @@ public final class ReportPreparation implements HistoryCheck.TraceFollower {
 
     @Override
     public void follow(Verdict provisional, HistoryIndex history, TraceFile trace) {
-        List<String> partitions = RunReport.shown(RunReport.partitions(provisional, history, BrokerLogs.NONE));
+        List<String> partitions = ReportPartitions.shown(ReportPartitions.all(provisional, history, BrokerLogs.NONE));
         view(provisional, partitions, history, trace);
     }
 

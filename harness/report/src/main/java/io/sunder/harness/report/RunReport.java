@@ -17,12 +17,9 @@ import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.IoReason;
-import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.read.HistoryReader;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
-import io.sunder.histories.verdict.ApplicationSummary;
 import io.sunder.histories.verdict.ClientSuspicion;
-import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.Findings;
@@ -36,17 +33,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -54,8 +48,6 @@ import java.util.stream.Stream;
  * draw the timeline and the other tabs. page.js describes how to add a tab.
  */
 public final class RunReport {
-    private static final int MAX_PARTITIONS = 24;
-
     /** In order of execution: page.js defines what the others use, and run.js starts them. */
     private static final List<String> SCRIPTS = List.of(
             "page.js",
@@ -108,49 +100,15 @@ public final class RunReport {
                 run.flatMap(directory -> SimulationSummary.of(directory, verdict.outcome() == Outcome.INVALID));
         findings = ReportFindings.bySeverity(verdict);
         faults = ReportFault.all(index);
-        Set<String> all = partitions(verdict, index, logs);
-        partitions = shown(all);
+        Set<String> all = ReportPartitions.all(verdict, index, logs);
+        partitions = ReportPartitions.shown(all);
         records = new ReportRecords(checked, findings);
         series = new ReportSeries(index, partitions, records, logs);
         HistoryReader.read(history, index.partitionIds(), index.values(), series);
         trace = preparation.view(verdict, partitions, index, checked.trace());
         omissions.addAll(records.omissions());
         logs.notes().forEach(note -> omissions.add(note + "."));
-        hidden(all).ifPresent(omissions::add);
-    }
-
-    /** Returns all partitions: that of the cause, those with findings, and the others in the order of their numbers. */
-    static Set<String> partitions(Verdict verdict, HistoryIndex index, BrokerLogs logs) {
-        Set<String> all = new LinkedHashSet<>();
-        verdict.cause().ifPresent(cause -> all.add(cause.example().partition()));
-        all.addAll(ReportFindings.bySeverity(verdict).stream()
-                .filter(found -> !found.kind().concernsProcess())
-                .flatMap(found -> found.extents().stream())
-                .map(Extent::partition)
-                .filter(name -> !name.equals(ApplicationSummary.NO_PARTITION))
-                .toList());
-        IntStream.range(0, index.partitionCount())
-                .mapToObj(partition -> index.partition(partition).name())
-                .sorted(Comparator.comparing(PartitionName::topicOf)
-                        .thenComparingInt(String::length)
-                        .thenComparing(Comparator.naturalOrder()))
-                .forEach(all::add);
-        all.addAll(index.cluster().partitionsOf("__consumer_offsets"));
-        all.addAll(index.cluster().partitionsOf("__transaction_state"));
-        all.addAll(logs.partitions());
-        return all;
-    }
-
-    static List<String> shown(Collection<String> partitions) {
-        return partitions.stream().limit(MAX_PARTITIONS).toList();
-    }
-
-    /** Returns a sentence if there are more partitions than are {@linkplain #shown shown}. */
-    static Optional<String> hidden(Collection<String> partitions) {
-        return partitions.size() <= MAX_PARTITIONS
-                ? Optional.empty()
-                : Optional.of("Leaders, offsets and lag are shown for " + MAX_PARTITIONS + " of " + partitions.size()
-                        + " partitions, those with anomalies first.");
+        ReportPartitions.hidden(all).ifPresent(omissions::add);
     }
 
     /**
