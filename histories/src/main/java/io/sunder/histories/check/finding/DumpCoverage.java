@@ -1,6 +1,6 @@
 package io.sunder.histories.check.finding;
 
-import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
+import io.sunder.histories.check.index.ObservedLog;
 import io.sunder.histories.history.event.LogBatch;
 import io.sunder.histories.verdict.Extent.OffsetRange;
 import java.util.ArrayList;

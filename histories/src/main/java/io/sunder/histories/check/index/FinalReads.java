@@ -1,6 +1,5 @@
 package io.sunder.histories.check.index;
 
-import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.ArrayDeque;

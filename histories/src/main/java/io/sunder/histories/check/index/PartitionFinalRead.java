@@ -1,6 +1,5 @@
 package io.sunder.histories.check.index;
 
-import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import java.util.Optional;
 
 /**

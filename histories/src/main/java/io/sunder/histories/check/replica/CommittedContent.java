@@ -1,8 +1,8 @@
 package io.sunder.histories.check.replica;
 
 import io.sunder.histories.check.anomaly.PartitionCheck;
+import io.sunder.histories.check.index.ObservedLog;
 import io.sunder.histories.check.index.Records;
-import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.event.TransactionEntry;
 import io.sunder.histories.history.read.Event;

@@ -2,9 +2,9 @@ package io.sunder.histories.check.replica;
 
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.index.ObservedLog;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
-import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Cleanup;
 import io.sunder.histories.check.rule.Ruling;

@@ -1,10 +1,10 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.ObservedLog;
 import io.sunder.histories.check.index.OffsetRanges;
 import io.sunder.histories.check.index.PartitionIndex.ReaderSpan;
 import io.sunder.histories.check.index.Records;
-import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import io.sunder.histories.check.index.ReplicaOffsets;
 import io.sunder.histories.check.rule.ServingReplicas.Term;
 import io.sunder.histories.check.timeline.EventIndex;
