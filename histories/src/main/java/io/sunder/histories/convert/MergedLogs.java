@@ -125,7 +125,7 @@ final class MergedLogs {
             }
             next = nextIndex();
         }
-        if (!contractOverrides.has("assignment") && index.hasSeveralConsumers()) {
+        if (!contractOverrides.has("assignment") && index.reads().hasSeveralConsumers()) {
             logs.forEach(this::requireReasonForRewind);
         }
         writer.row(header(contractOverrides));
@@ -189,10 +189,10 @@ final class MergedLogs {
         if (isReadBack(log)) {
             index.expectRecords();
         }
-        if (log.format().hasRecordTimes() && !index.hasAssignments()) {
+        if (log.format().hasRecordTimes() && !index.reads().hasAssignments()) {
             LongStream earlier = newestRecordNanos.values().stream().mapToLong(Long::longValue);
             newestRecordNanos.put(
-                    log, index.onlyRepeats() ? earlier.reduce(log.lastNanos(), Math::max) : log.lastNanos());
+                    log, index.reads().onlyRepeats() ? earlier.reduce(log.lastNanos(), Math::max) : log.lastNanos());
         }
     }
 
@@ -261,12 +261,12 @@ final class MergedLogs {
             if (!isMerged(log)) {
                 continue;
             }
-            String group = index.hasOwnGroup(i) ? log.source().name() : GROUP;
+            String group = index.reads().hasOwnGroup(i) ? log.source().name() : GROUP;
             String file = fileName(log);
             EventWriter events = new EventWriter(
                     index, out, group, client -> log.format().clientName(file, client), listed, firstSends.get(i));
-            boolean shares = assignment.equals("subscribe") && index.sharesRecordsInGroup(i);
-            if (log.format() instanceof FieldLog fields && index.hasSeveralConsumers()) {
+            boolean shares = assignment.equals("subscribe") && index.reads().sharesRecordsInGroup(i);
+            if (log.format() instanceof FieldLog fields && index.reads().hasSeveralConsumers()) {
                 events.startMembers(fields.consumers(), shares);
             } else if (log.format() instanceof ConsoleConsumer && shares) {
                 events.startMembers(Set.of("consumer"), true);

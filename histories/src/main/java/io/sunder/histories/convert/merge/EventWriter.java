@@ -283,8 +283,9 @@ public final class EventWriter implements ImportListener {
         void read(String partition, Polled record) {
             List<Polled> before = endsPollsAtTakeovers ? records.get(partition) : null;
             if (before != null
-                    && index.isTakenOverBetween(
-                            partition, before.get(before.size() - 1).offset(), record.offset())) {
+                    && index.reads()
+                            .isTakenOverBetween(
+                                    partition, before.get(before.size() - 1).offset(), record.offset())) {
                 polled();
             }
             poll();

@@ -9,7 +9,6 @@ import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.MissingEvidence;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +19,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,6 +35,7 @@ public final class ImportIndex implements ImportListener {
     private final String topic;
     private final boolean keepsOffsets;
     private final LoggedSends sends = new LoggedSends();
+    private final LoggedReads reads = new LoggedReads();
     private final ValueSets foreign = new ValueSets();
     private final ValueSets aborted = new ValueSets();
     private final ObservedRecords observed = new ObservedRecords();
@@ -44,16 +43,12 @@ public final class ImportIndex implements ImportListener {
     private final Map<String, ListedReads.Match> sendsInFlight = new HashMap<>();
     private final DumpedReplicas segments = new DumpedReplicas();
     private final Map<String, DumpedPartition> dumps = new TreeMap<>();
-    private final List<Reads> logs = new ArrayList<>();
     private final SortedSet<String> partitions = new TreeSet<>();
     private final Set<String> ofClients = new HashSet<>();
     private final Set<String> registered = new HashSet<>();
     private final Map<String, String> resolvedNames = new HashMap<>();
     /** The processes of the unacknowledged sends that have been invoked, but not completed. */
     private final Map<ListedReads.Match, Long> openAttempts = new HashMap<>();
-
-    /** For each partition, the offsets at which a consumer began, or continued after a skip. */
-    private final Map<String, SortedSet<Long>> takeovers = new HashMap<>();
 
     private final Map<String, Long> consumedEndOffsets = new HashMap<>();
     private final SortedSet<String> topics = new TreeSet<>();
@@ -88,7 +83,7 @@ public final class ImportIndex implements ImportListener {
      * segments.
      */
     public void startLog(String name, boolean payloads, boolean dump) {
-        logs.add(new Reads());
+        reads.startLog();
         logName = name;
         logsPayloads &= payloads;
         if (dump) {
@@ -202,64 +197,6 @@ public final class ImportIndex implements ImportListener {
                 "values are not unique, for example '" + ImportNotes.excerpt(value) + "'; equal values are treated as"
                         + " different records, because no log shows that they were sent only once",
                 Guarantee.NO_DUPLICATES));
-    }
-
-    /**
-     * Returns whether a log's consumers form a separate group. That is assumed if most of their records were read
-     * before, because redelivery within one group is rare.
-     */
-    public boolean hasOwnGroup(int log) {
-        Reads reads = logs.get(log);
-        return log > 0 && 2 * reads.repeated > reads.all;
-    }
-
-    /** Returns whether a log belongs to a group of several consumers, which seldom read the same record. */
-    public boolean sharesRecordsInGroup(int log) {
-        List<Reads> group = IntStream.range(0, logs.size())
-                .filter(other -> !hasOwnGroup(other))
-                .mapToObj(logs::get)
-                .toList();
-        return !hasOwnGroup(log)
-                && group.stream().mapToInt(reads -> reads.consumers.size()).sum() > 1
-                && group.stream()
-                                .mapToLong(reads -> reads.all - 4 * reads.repeated)
-                                .sum()
-                        > 0;
-    }
-
-    /** Returns whether a consumer began to read a partition between two offsets. */
-    boolean isTakenOverBetween(String partition, long before, long after) {
-        return after > before + 1
-                && !takeovers
-                        .getOrDefault(partition, Collections.emptySortedSet())
-                        .subSet(before + 1, after)
-                        .isEmpty();
-    }
-
-    /** Returns whether the log that was started last shows a group that assigns partitions. */
-    public boolean hasAssignments() {
-        return logs.get(logs.size() - 1).assigned;
-    }
-
-    /** Returns whether earlier logs had read all records of the log that was started last. */
-    public boolean onlyRepeats() {
-        Reads reads = logs.get(logs.size() - 1);
-        return reads.repeated == reads.all;
-    }
-
-    /** Returns whether the logs have several consumers, among which a group could have rebalanced. */
-    public boolean hasSeveralConsumers() {
-        return logs.stream().mapToInt(reads -> reads.consumers.size()).sum() > 1;
-    }
-
-    /** The number of records that a log's consumers read, and how many of them earlier logs had read. */
-    private static final class Reads {
-        /** For each consumer, its last offset in each partition. */
-        private final Map<String, Map<String, Long>> consumers = new HashMap<>();
-
-        private long all;
-        private long repeated;
-        private boolean assigned;
     }
 
     /** Replaces the placeholder topic in a partition name with the actual topic. */
@@ -392,6 +329,10 @@ public final class ImportIndex implements ImportListener {
         return sends;
     }
 
+    public LoggedReads reads() {
+        return reads;
+    }
+
     ObservedRecords observed() {
         return observed;
     }
@@ -464,12 +405,12 @@ public final class ImportIndex implements ImportListener {
 
     @Override
     public void sending(String send, String partition, String value, int producer) {
-        if (sender >= 0 && sender != logs.size() - 1) {
+        if (sender >= 0 && sender != reads.lastLog()) {
             throw new MalformedEventException(
                     "another log also records when sends started; their clocks differ, so the order of the"
                             + " sends would be unknown: import one at a time");
         }
-        sender = logs.size() - 1;
+        sender = reads.lastLog();
         sends.started(clientPartition(partition), value);
         sendsInFlight.put(send, new ListedReads.Match(resolveTopic(partition), value));
     }
@@ -494,7 +435,7 @@ public final class ImportIndex implements ImportListener {
 
     @Override
     public void assigned(String consumer, List<String> found) {
-        logs.get(logs.size() - 1).assigned = true;
+        reads.assigned();
         found.forEach(this::register);
     }
 
@@ -502,15 +443,7 @@ public final class ImportIndex implements ImportListener {
     public void read(String consumer, String partition, long offset, String value) {
         String resolved = clientPartition(partition);
         boolean again = !observed.add(resolved, offset, value) && !observed.isRepeated(resolved, value);
-        Reads reads = logs.get(logs.size() - 1);
-        reads.all++;
-        Long before = reads.consumers
-                .computeIfAbsent(consumer, name -> new HashMap<>())
-                .put(resolved, offset);
-        if (before == null || offset > before + 1) {
-            takeovers.computeIfAbsent(resolved, name -> new TreeSet<>()).add(offset);
-        }
-        reads.repeated += again ? 1 : 0;
+        reads.add(consumer, resolved, offset, again);
         rememberOffset(resolved, offset, value);
         endOffset(partition, offset + 1);
     }
