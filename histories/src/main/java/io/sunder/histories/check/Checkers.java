@@ -10,7 +10,6 @@ import static io.sunder.histories.history.Guarantee.ORDER;
 import static io.sunder.histories.history.Guarantee.PROCESSING;
 import static io.sunder.histories.history.Guarantee.REPLICATION;
 
-import io.sunder.histories.check.anomaly.CheckScope;
 import io.sunder.histories.check.anomaly.EndOffsetOrder;
 import io.sunder.histories.check.anomaly.EpochOrder;
 import io.sunder.histories.check.anomaly.GroupOrder;
@@ -21,6 +20,7 @@ import io.sunder.histories.check.anomaly.MinIsrCommits;
 import io.sunder.histories.check.anomaly.MissingRecords;
 import io.sunder.histories.check.anomaly.NoProgress;
 import io.sunder.histories.check.anomaly.PartitionCheck;
+import io.sunder.histories.check.anomaly.PartitionCheck.Scope;
 import io.sunder.histories.check.anomaly.PollOrder;
 import io.sunder.histories.check.anomaly.Processing;
 import io.sunder.histories.check.anomaly.RevokedReads;
@@ -143,7 +143,7 @@ final class Checkers {
             entry("dumped logs", LogStructure::check, Guarantee.values()),
             SUMMARY);
 
-    private static final List<Entry<CheckScope>> OF_TRANSACTIONS = List.of(
+    private static final List<Entry<Scope>> OF_TRANSACTIONS = List.of(
             entry("torn transactions", TornTransactions::check, ATOMICITY),
             entry("precommitted reads", DirtyReads::amongTransactions, ATOMICITY),
             entry("exactly-once processing", Processing::check, NO_DUPLICATES, PROCESSING),
@@ -189,7 +189,7 @@ final class Checkers {
      *     none
      */
     SortedMap<String, CheckResult> checkPartitions(IntPredicate selected, boolean transactions) {
-        CheckScope scope = new CheckScope(history, trace);
+        Scope scope = new Scope(history, trace);
         List<Output> outputs = new ArrayList<>(inParallel(
                 IntStream.range(0, history.partitionCount()).filter(selected),
                 number -> Output.of(history.partition(number).name(), check(new PartitionCheck(scope, number)))));
@@ -246,9 +246,9 @@ final class Checkers {
         return report;
     }
 
-    private Report check(CheckScope scope) {
+    private Report check(Scope scope) {
         Report report = reportAcrossPartitions();
-        for (Entry<CheckScope> entry : OF_TRANSACTIONS) {
+        for (Entry<Scope> entry : OF_TRANSACTIONS) {
             entry.run(scope, "", report);
             scope.endCheck();
         }

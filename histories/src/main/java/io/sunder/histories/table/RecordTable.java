@@ -1,6 +1,5 @@
 package io.sunder.histories.table;
 
-import io.sunder.histories.check.anomaly.CheckScope;
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.anomaly.RecordFates;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -40,7 +39,7 @@ public final class RecordTable {
     public static void write(HistorySource source, HistoryIndex history, Writer out) throws IOException {
         RecordTable table = new RecordTable(history, new CsvTable(out, COLUMNS));
         HistoryReader.read(source, history.partitionIds(), history.values(), table.events);
-        CheckScope scope = new CheckScope(history, TraceFile.none());
+        PartitionCheck.Scope scope = new PartitionCheck.Scope(history, TraceFile.none());
         IntStream.range(0, history.partitionCount())
                 .boxed()
                 .sorted(Comparator.comparing(history.partitionIds()::name))

@@ -10,6 +10,7 @@ import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaOffsets;
 import io.sunder.histories.check.index.RowsByOffset;
+import io.sunder.histories.check.index.ShareFetches;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.rule.AbandonedFetches;
 import io.sunder.histories.check.rule.Absence;
@@ -30,21 +31,27 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.read.Event;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The checkers' view of one partition: its evidence, its rules, and the records that already have a finding. */
 public final class PartitionCheck {
-    private final CheckScope scope;
+    private final Scope scope;
     private final int number;
     private final ReportedRecords reportedRecords;
     private final PartitionEvidence evidence;
@@ -55,8 +62,67 @@ public final class PartitionCheck {
 
     private ReportedRecords newlyReported = new ReportedRecords();
 
+    /**
+     * The state that the checks of all partitions of a history share, and what the checkers of transactions examine.
+     */
+    public static final class Scope {
+        private final HistoryIndex history;
+        private final ShareFetches shareFetches;
+        private final ServingBrokers servingBrokers;
+        private final AbandonedFetches abandonedFetches;
+        private final InjectedResets injectedResets;
+        private final List<ReportedRecords> reportedRecords;
+        private final Queue<MissingRecord> missing = new ConcurrentLinkedQueue<>();
+        private final Queue<MissingRecord> lost = new ConcurrentLinkedQueue<>();
+        private final Map<Integer, PartitionCheck> opened = new HashMap<>();
+
+        public Scope(HistoryIndex history, TraceFile trace) {
+            this.history = history;
+            this.shareFetches = new ShareFetches(trace);
+            this.servingBrokers = new ServingBrokers(trace);
+            this.abandonedFetches = new AbandonedFetches(history, trace);
+            this.injectedResets = new InjectedResets(trace);
+            this.reportedRecords = Stream.generate(ReportedRecords::new)
+                    .limit(history.transactions().any() ? history.partitionCount() : 0)
+                    .toList();
+        }
+
+        public HistoryIndex history() {
+            return history;
+        }
+
+        ShareFetches shareFetches() {
+            return shareFetches;
+        }
+
+        /** Returns the records that have a finding, by partition. They are kept only if there are transactions. */
+        public List<ReportedRecords> reportedRecords() {
+            return reportedRecords;
+        }
+
+        /** Returns the missing records of transactions that had other records read, in no particular order. */
+        public Queue<MissingRecord> missing() {
+            return missing;
+        }
+
+        /** Returns the lost records of committed transactions, whether or not they had been read. */
+        public Queue<MissingRecord> lost() {
+            return lost;
+        }
+
+        /** Opens a partition for a checker of transactions. These run on one thread. */
+        public PartitionCheck partition(int number) {
+            return opened.computeIfAbsent(number, _ -> new PartitionCheck(this, number));
+        }
+
+        /** Calls {@link PartitionCheck#endCheck} for the partitions that were opened. */
+        public void endCheck() {
+            opened.values().forEach(PartitionCheck::endCheck);
+        }
+    }
+
     /** Creates the view of the partition with the given id, with the records that earlier checkers reported. */
-    public PartitionCheck(CheckScope scope, int number) {
+    public PartitionCheck(Scope scope, int number) {
         this.scope = scope;
         this.number = number;
         this.reportedRecords = scope.reportedRecords().isEmpty()
@@ -86,7 +152,7 @@ public final class PartitionCheck {
         return scope.injectedResets;
     }
 
-    CheckScope scope() {
+    Scope scope() {
         return scope;
     }
 

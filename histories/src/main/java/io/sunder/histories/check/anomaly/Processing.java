@@ -41,7 +41,7 @@ public final class Processing {
         this.history = history;
     }
 
-    public static void check(CheckScope scope, Report report) {
+    public static void check(PartitionCheck.Scope scope, Report report) {
         HistoryIndex history = scope.history();
 
         Processing processing = new Processing(history);
@@ -97,7 +97,7 @@ public final class Processing {
      * Infers outcomes. One output record that was read proves a commit, unless an abort marker may have been lost; no
      * output, despite later records, proves an abort.
      */
-    private void collectOutputs(CheckScope scope) {
+    private void collectOutputs(PartitionCheck.Scope scope) {
         for (int partition = 0; partition < history.partitionCount(); partition++) {
             Records records = history.partition(partition).records();
             if (records.hasOperations()) {

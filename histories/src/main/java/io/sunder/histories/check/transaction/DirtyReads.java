@@ -1,6 +1,5 @@
 package io.sunder.histories.check.transaction;
 
-import io.sunder.histories.check.anomaly.CheckScope;
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -173,7 +172,7 @@ public final class DirtyReads {
     }
 
     /** Checks the reads of transactions that requested their commit before the writer did. */
-    public static void amongTransactions(CheckScope scope, Report report) {
+    public static void amongTransactions(PartitionCheck.Scope scope, Report report) {
         HistoryIndex history = scope.history();
         Transactions transactions = history.transactions();
         for (int read = 0; transactions.commitsTimed() && read < transactions.reads(); read++) {

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.transaction;
 
-import io.sunder.histories.check.anomaly.CheckScope;
 import io.sunder.histories.check.anomaly.MissingRecord;
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.finding.Anomaly;
@@ -35,7 +34,7 @@ public final class TornTransactions {
     private final Transactions transactions;
     private final VisibleTransactions visible;
 
-    private TornTransactions(CheckScope scope) {
+    private TornTransactions(PartitionCheck.Scope scope) {
         this.history = scope.history();
         this.transactions = history.transactions();
         this.visible = history.visibleTransactions();
@@ -45,7 +44,7 @@ public final class TornTransactions {
      * Reports the missing records of all partitions, in transaction order. A transaction that was read completely and
      * has since lost only some of its records is torn too, as a consequence of that loss.
      */
-    public static void check(CheckScope scope, Report report) {
+    public static void check(PartitionCheck.Scope scope, Report report) {
         Map<Integer, MissingRecord> unread = strictest(scope, scope.missing());
         Map<Integer, MissingRecord> all = strictest(scope, scope.lost());
         if (!all.isEmpty()) {
@@ -89,7 +88,8 @@ public final class TornTransactions {
     }
 
     /** Returns the record with the strictest ruling of each transaction. */
-    private static Map<Integer, MissingRecord> strictest(CheckScope scope, Collection<MissingRecord> missing) {
+    private static Map<Integer, MissingRecord> strictest(
+            PartitionCheck.Scope scope, Collection<MissingRecord> missing) {
         Comparator<MissingRecord> order = Comparator.comparing(
                         (MissingRecord one) -> one.ruling().answer(), Comparator.reverseOrder())
                 .thenComparing(one -> scope.partition(one.partition()).name())
@@ -103,7 +103,7 @@ public final class TornTransactions {
     }
 
     /** Returns the transactions of which the final read found a record. */
-    private static Set<Integer> surviving(CheckScope scope) {
+    private static Set<Integer> surviving(PartitionCheck.Scope scope) {
         return IntStream.range(0, scope.history().partitionCount())
                 .mapToObj(scope::partition)
                 .flatMap(partition -> IntStream.range(0, partition.records().size())

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.transaction;
 
-import io.sunder.histories.check.anomaly.CheckScope;
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
@@ -28,13 +27,13 @@ public final class TransactionCycles {
     /** Maximum number of steps to describe. Further steps are only counted. */
     private static final int MAX_DESCRIBED_STEPS = 8;
 
-    private final CheckScope scope;
+    private final PartitionCheck.Scope scope;
     private final HistoryIndex history;
     private final Transactions transactions;
     private final Dependencies dependencies;
     private final BitSet reported = new BitSet();
 
-    private TransactionCycles(CheckScope scope) {
+    private TransactionCycles(PartitionCheck.Scope scope) {
         this.scope = scope;
         this.history = scope.history();
         this.transactions = history.transactions();
@@ -42,7 +41,7 @@ public final class TransactionCycles {
     }
 
     /** Reports all cycles, ignoring the reads that already have a finding. */
-    public static void check(CheckScope scope, Report report) {
+    public static void check(PartitionCheck.Scope scope, Report report) {
         if (scope.history().transactions().reads() == 0) {
             return;
         }
