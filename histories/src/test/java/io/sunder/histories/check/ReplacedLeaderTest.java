@@ -62,8 +62,9 @@ class ReplacedLeaderTest {
         state(0, "1,'epoch':0,'isr':[1,2,3]", "[1,2,3]");
         state(1, "2,'epoch':1,'isr':[2]", knownTo);
         send(2, 2, 0, 100);
-        state(3, "2,'epoch':1,'isr':[1,2,3]", "[1,2,3]");
-        poll(4, "[0,100]");
+        add(3, "'process':9,'type':'invoke','f':'read-complete','value':['t-0']");
+        poll(3, "[0,100]");
+        add(3, "'process':9,'type':'ok','f':'read-complete','value':['t-0']");
         events.addFirst(HEADER);
         Verdict verdict = HistoryCheck.check(Files.write(directory.resolve("history.jsonl"), events));
 
