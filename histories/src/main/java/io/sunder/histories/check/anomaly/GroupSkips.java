@@ -23,8 +23,8 @@ import java.util.stream.LongStream;
 
 /**
  * Checks the records that a group passes over. {@code group-skip}: it skips a record that no member received.
- * {@code poll-skip}: a member skips one without a rebalance. {@code commit-ahead}: a member commits past records that no
- * member received.
+ * {@code poll-skip}: a member skips one without a rebalance. {@code commit-ahead}: a member commits past records that
+ * no member received.
  */
 final class GroupSkips {
     private final PartitionCheck partition;
