@@ -1,10 +1,8 @@
 package io.sunder.harness.scenario;
 
-import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.BootstrapTarget;
 import io.sunder.harness.broker.InheritedSetting;
 import io.sunder.harness.broker.KafkaDefinitions;
-import io.sunder.harness.broker.KafkaValues;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.QuorumSettings;
 import io.sunder.harness.broker.Topology;
@@ -34,7 +32,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.common.config.TopicConfig;
 
 /**
  * Writes the cluster, the topics and the client settings of the user's files into a scenario. What the scenario has
@@ -343,27 +340,11 @@ final class ConfigurationMerge {
                 || stated(base.cluster().properties(), name).isEmpty()) {
             return;
         }
-        ClusterSpec cluster = base.cluster().specOn(base.target());
-        KafkaDefinitions.BROKER
-                .defaultOf(name)
-                .filter(value -> !has(path, value))
-                .ifPresent(value -> cluster.topology().nodes().stream()
-                        .filter(node -> applies(node, name)
-                                && !cluster.propertiesOf(node).containsKey(name))
-                        .findFirst()
-                        .ifPresent(node -> differs(
-                                path, true, "Kafka's default " + name + "=" + value + ", which " + node + " has")));
-    }
-
-    /** With eligible leader replicas (KIP-966), the controller's minimum ISR replaces that of every broker. */
-    private boolean applies(Node node, String property) {
-        return switch (property) {
-            case TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG -> !node.isBroker();
-            case TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG ->
-                node.isBroker()
-                        || (base.target() instanceof ApacheKafka kafka && !new KafkaValues(kafka).isOlderThan("4.1"));
-            default -> node.isBroker();
-        };
+        Optional<String> byDefault = KafkaDefinitions.BROKER.defaultOf(name).filter(value -> !has(path, value));
+        Optional<Node> node = PropertyUsers.firstWithout(base.cluster().specOn(base.target()), name);
+        if (byDefault.isPresent() && node.isPresent()) {
+            differs(path, true, "Kafka's default " + name + "=" + byDefault.get() + ", which " + node.get() + " has");
+        }
     }
 
     private void compare(String path, String name, boolean deciding, List<String> stated) {
